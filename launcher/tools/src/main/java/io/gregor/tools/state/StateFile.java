@@ -8,10 +8,12 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 
 /**
@@ -77,7 +79,7 @@ final class StateFile {
         return json.toString();
     }
 
-    /** By their paths in the file, the text of each schema and the digest of each plugin, as JSON. */
+    /** By their paths in the file, the text of each schema and the digest of each plugin and library, as JSON. */
     String files() {
         StringBuilder all = new StringBuilder("{");
         files.forEach((path, text) -> {
@@ -129,15 +131,46 @@ final class StateFile {
         return node instanceof Node.Text scalar ? Optional.ofNullable(scalar.text()) : Optional.empty();
     }
 
+    /** It leaves a {@code .cfg} file alone, because a digest would let others guess its values. */
     private void addDigest(Node plugin) {
         for (Node.Entry entry : plugin.entries()) {
-            text(entry.value()).filter(path -> entry.key().equals("file")).ifPresent(path -> {
-                try {
-                    files.put(path, PluginFiles.identity(Path.of(name).resolveSibling(path)));
-                } catch (IOException fault) {
-                    throw YamlReader.wrong(name, entry.line(), "the plugin's file=" + path + " " + reason(fault));
-                }
-            });
+            if (entry.key().equals("file")) {
+                text(entry.value()).ifPresent(path -> addDigest(path, entry.line(), false));
+            } else if (entry.key().equals("libraries")) {
+                List<Node> paths = entry.value() instanceof Node.Items list ? list.items() : List.of(entry.value());
+                paths.forEach(one -> text(one).ifPresent(path -> addDigest(path, entry.line(), true)));
+            }
+        }
+    }
+
+    /** The file has no key for a library, so its symbolic name is sent as {@code PATH#name}. */
+    private void addDigest(String path, int at, boolean isLibrary) {
+        Path file = Path.of(name).resolveSibling(path);
+        if (path.endsWith(".cfg") && Files.isRegularFile(file)) {
+            throw YamlReader.wrong(name, at, "file=" + path + " has no code; name it with cfg: PATH");
+        }
+        try {
+            files.put(path, PluginFiles.identity(file));
+            if (isLibrary) {
+                files.put(
+                        path + "#name",
+                        symbolicName(file)
+                                .orElseThrow(() -> YamlReader.wrong(
+                                        name, at, "library=" + path + " must be a jar with a Bundle-SymbolicName")));
+            }
+        } catch (IOException fault) {
+            throw YamlReader.wrong(name, at, "the plugin's file=" + path + " " + reason(fault));
+        }
+    }
+
+    private static Optional<String> symbolicName(Path library) throws IOException {
+        if (!library.toString().endsWith(".jar")) {
+            return Optional.empty();
+        }
+        try (JarFile jar = new JarFile(library.toFile(), false)) {
+            return Optional.ofNullable(jar.getManifest())
+                    .map(manifest -> manifest.getMainAttributes().getValue("Bundle-SymbolicName"))
+                    .map(header -> header.split(";", 2)[0].trim());
         }
     }
 

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,24 @@ class StateFileTest {
     @ValueSource(strings = {"no", "off", "010", "1e3", "0x1F", "1.10", "null", "~", "12:30", "2027-01-03", "1_000"})
     void aValueArrivesAsItWasTyped(String typed) throws IOException {
         assertThat(content("on: " + typed)).isEqualTo("{\"on\":\"" + typed + "\"}");
+    }
+
+    @Test
+    void aLibraryArrivesWithItsNameAndNothingOfACfgFileDoes() throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Bundle-SymbolicName", "text;singleton:=true");
+        new JarOutputStream(Files.newOutputStream(folder.resolve("t.jar")), manifest).close();
+        Files.writeString(folder.resolve("A.cfg"), "key=value");
+
+        JsonNode files = JSON.readTree(read("plugins: {A: {libraries: [t.jar], cfg: A.cfg}}".getBytes(UTF_8))
+                .files());
+
+        assertThat(files.fieldNames()).toIterable().containsExactly("t.jar", "t.jar#name");
+        assertThat(files.get("t.jar#name").asText()).isEqualTo("text");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> content("plugins: {A: {libraries: [A.cfg]}}"))
+                .withMessageContaining("name it with cfg: PATH");
     }
 
     @Test

@@ -2,11 +2,12 @@ package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
 import io.gregor.api.shell.StateValue;
-import io.gregor.internal.plugin.Plugins;
 import io.gregor.shared.properties.DeployFolder;
 import io.gregor.shell.internal.shipped.ShippedPlugin;
+import io.gregor.shell.internal.state.PluginCompanions.Library;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,14 +17,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
-/**
- * The plugins that serve on the brokers. Immutable.
- *
- * @param file the path of the user's file on this node, from which those of plugins begin
- */
-record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugins, Path file) implements Section {
+/** The plugins that serve on the brokers, with their libraries and {@code .cfg} files. Immutable. */
+record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanions companions) implements Section {
     private static final String FILE = "file";
     private static final String DIGEST = "digest";
+    private static final List<String> KEYS = List.of(FILE, DIGEST, PluginCompanions.LIBRARIES, PluginCompanions.CFG);
     private static final String SHA_256 = "sha256:";
 
     /** The digest of a plugin that follows the release. */
@@ -60,6 +58,9 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugin
                 all.put(name, Map.of(DIGEST, SHA_256 + digest));
             }
         }
+        survey.cfgNames()
+                .forEach(name -> notes.accept(
+                        "file=" + name + " is left out, because its values are secret; add cfg: PATH to its plugin"));
         survey.silentBrokers().forEach(line -> notes.accept("plugins are not known of " + line));
         return all;
     }
@@ -67,21 +68,28 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugin
     @Override
     public void compare(FileValue typed, Plan plan) {
         survey.silentBrokers().forEach(line -> plan.note("plugins are not compared on " + line));
-        Map<String, FileValue> wanted = new HashMap<>();
+        Map<String, FileValue> wanted = new LinkedHashMap<>();
         typed.children().forEach((key, value) -> {
-            String name = shipped(key).map(ShippedPlugin::symbolicName).orElse(key);
-            FileValue earlier = wanted.put(name, value.only(List.of(FILE, DIGEST)));
+            FileValue earlier =
+                    wanted.put(shipped(key).map(ShippedPlugin::symbolicName).orElse(key), value.only(KEYS));
             if (earlier != null) {
                 throw value.repeats(earlier);
             }
-            bringing(name, value, plan).ifPresent(command -> {
-                plan.add(new Step(Stage.PLUGINS, plan.passing(command, "--skip"), value)
-                        .tentativeIf(command.command().equals("plugin:rollout") && hasOtherJar(typed, value)));
-                plan.arriving().add(name);
-            });
         });
+        Map<String, Library> libraries = companions.allLibraries(typed);
+        List<PluginRollout> rollouts = new ArrayList<>();
+        wanted.forEach((name, value) -> bring(name, value, libraries, plan).ifPresent(rollouts::add));
+        for (PluginRollout one : PluginRollout.joined(rollouts)) {
+            StateStep command = StateStep.of("plugin:rollout", one.words().toArray(String[]::new))
+                    .with("--allow-idle", true);
+            plan.add(new Step(
+                            Stage.PLUGINS,
+                            plan.passing(command, "--for", "--max-errors", "--max-latency", "--skip"),
+                            one.origin())
+                    .tentativeIf(hasOtherJar(typed, one.origin())));
+        }
         for (String name : survey.pluginNames()) {
-            if (plan.prunes() && !wanted.containsKey(name)) {
+            if (plan.prunes() && !wanted.containsKey(name) && !libraries.containsKey(name)) {
                 StateStep command = shipped(name)
                         .filter(one -> survey.usualDigest(name).equals(OF_RELEASE))
                         .map(one -> StateStep.of("plugin:disable", one.name()))
@@ -99,45 +107,78 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugin
     private static boolean hasOtherJar(FileValue all, FileValue one) {
         return all.children().values().stream()
                 .anyMatch(other -> !other.key().equals(one.key())
-                        && !other.isEmpty()
-                        && other.get(FILE)
-                                .filter(path -> path.text().endsWith(".java"))
-                                .isEmpty());
+                        && (other.get(PluginCompanions.LIBRARIES).isPresent()
+                                || (hasVersion(other)
+                                        && other.get(FILE)
+                                                .filter(path -> path.text().endsWith(".java"))
+                                                .isEmpty())));
     }
 
-    /** Returns the command that gives all brokers the wanted version; empty if they have it, or if nothing can. */
-    private Optional<StateStep> bringing(String name, FileValue wanted, Plan plan) {
-        Optional<ShippedPlugin> ofRelease = shipped(name).filter(one -> wanted.isEmpty());
-        if (wanted.isEmpty() && ofRelease.isEmpty() && !survey.pluginNames().contains(name)) {
+    private static boolean hasVersion(FileValue plugin) {
+        return plugin.children().containsKey(FILE) || plugin.children().containsKey(DIGEST);
+    }
+
+    /**
+     * Returns the files that give all brokers what an entry wants; empty if they have it, or if nothing can. A shipped plugin that
+     * needs no other file gets a step of its own instead.
+     */
+    private Optional<PluginRollout> bring(String name, FileValue wanted, Map<String, Library> libraries, Plan plan) {
+        Optional<Library> asLibrary = Optional.ofNullable(libraries.get(name));
+        Optional<ShippedPlugin> ofRelease = shipped(name).filter(one -> !hasVersion(wanted));
+        String digest = asLibrary
+                .map(one -> digestOfLibrary(one, wanted))
+                .orElseGet(() -> ofRelease.isPresent() ? OF_RELEASE : digest(name, wanted));
+        List<String> newLibraries = companions.libraries(wanted).stream()
+                .map(one -> libraries.getOrDefault(one.name(), one))
+                .filter(one -> !survey.isEverywhere(one.name(), one.digest()))
+                .map(Library::path)
+                .toList();
+        List<String> cfgs = companions.changedCfgs(wanted, plan);
+        List<String> words = new ArrayList<>();
+        // A plugin takes up a new library only if both are in the rollout.
+        if (!survey.isEverywhere(name, digest) || !newLibraries.isEmpty()) {
+            if (ofRelease.isPresent() && newLibraries.isEmpty() && cfgs.isEmpty()) {
+                StateStep command =
+                        StateStep.of("plugin:enable", ofRelease.get().name()).with("--cluster", true);
+                plan.add(new Step(Stage.PLUGINS, plan.passing(command, "--skip"), wanted));
+                plan.arriving().add(name);
+                return Optional.empty();
+            }
+            Optional<String> source = asLibrary
+                    .map(Library::path)
+                    .or(() -> ofRelease.map(one -> one.jar().toString()))
+                    .or(() -> wanted.get(FILE).map(path -> requireNamed(name, path)))
+                    .or(() -> Optional.of(name).filter(live -> survey.isHere(name, digest)))
+                    .or(() -> companions.plugins().replaced(name, digest).join().map(Path::toString));
+            if (source.isEmpty()) {
+                plan.cannotApply(wanted, "this node has no copy of that version; add file: PATH");
+                return Optional.empty();
+            }
+            words.add(source.get());
+            plan.arriving().add(name);
+        }
+        words.addAll(newLibraries);
+        words.addAll(cfgs);
+        return words.isEmpty() ? Optional.empty() : Optional.of(new PluginRollout(wanted, words));
+    }
+
+    /** A library may have an entry of its own too, as in an export. */
+    private String digestOfLibrary(Library library, FileValue wanted) {
+        if (hasVersion(wanted) && !digest(library.name(), wanted).equals(library.digest())) {
+            throw wanted.wrong(
+                    "line=" + library.origin().line() + " has another version of it as a library; remove this entry");
+        }
+        return library.digest();
+    }
+
+    private String digest(String name, FileValue wanted) {
+        if (!hasVersion(wanted) && !survey.pluginNames().contains(name)) {
             List<String> names = Stream.concat(shipped.stream().map(ShippedPlugin::name), survey.pluginNames().stream())
                     .toList();
             throw wanted.nearest(names).isPresent()
                     ? wanted.unknown(names)
                     : wanted.wrong("it does not come with Gregor, and no broker has it; add file: PATH");
         }
-        String digest = ofRelease.isPresent() ? OF_RELEASE : digest(name, wanted);
-        if (survey.isEverywhere(name, digest)) {
-            return Optional.empty();
-        }
-        if (ofRelease.isPresent()) {
-            return Optional.of(
-                    StateStep.of("plugin:enable", ofRelease.get().name()).with("--cluster", true));
-        }
-        Optional<String> source = wanted.get(FILE)
-                .map(path -> requireNamed(name, path))
-                .or(() -> Optional.of(name).filter(live -> survey.isHere(name, digest)))
-                .or(() -> plugins.replaced(name, digest).join().map(Path::toString));
-        if (source.isEmpty()) {
-            plan.cannotApply(wanted, "this node has no copy of that version; add file: PATH");
-        }
-        return source.map(path -> plan.passing(
-                StateStep.of("plugin:rollout", path).with("--allow-idle", true),
-                "--for",
-                "--max-errors",
-                "--max-latency"));
-    }
-
-    private String digest(String name, FileValue wanted) {
         Optional<String> stated = wanted.get(DIGEST).map(value -> {
             if (!value.text().matches(SHA_256 + "\\p{XDigit}{64}")) {
                 throw value.wrong("it must be " + SHA_256 + " and 64 hexadecimal digits");
@@ -155,10 +196,10 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, Plugins plugin
 
     /** Returns the path for the command. A source file's name is that of its plugin. */
     private String requireNamed(String name, StateValue typed) {
-        Path path = file.resolveSibling(typed.text()).normalize();
+        Path path = Path.of(companions.path(typed.text()));
         if (typed.text().endsWith(".java") && !DeployFolder.className(path).equals(name)) {
             throw typed.wrong("it holds plugin=" + DeployFolder.className(path) + "; use that name as its key");
         }
-        return path.isAbsolute() ? path.toString() : "./" + path;
+        return path.toString();
     }
 }

@@ -7,6 +7,7 @@ import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.payload.JsonPayload;
@@ -17,6 +18,7 @@ import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.config.CheckedChanges;
 import io.gregor.shell.internal.config.ConfigCommands;
+import io.gregor.shell.internal.plugin.PluginReports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,7 @@ public final class StateCalls implements PeerOperation {
     private final ChangeSubmitter settings;
     private final ConfigCommands commands;
     private final NodeConfig start;
+    private final PluginReports reports;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Peers peers;
@@ -79,10 +82,14 @@ public final class StateCalls implements PeerOperation {
     /** Called by Declarative Services. */
     @Activate
     public StateCalls(
-            @Reference ChangeSubmitter settings, @Reference ConfigCommands commands, @Reference NodeConfig start) {
+            @Reference ChangeSubmitter settings,
+            @Reference ConfigCommands commands,
+            @Reference NodeConfig start,
+            @Reference PluginReports reports) {
         this.settings = settings;
         this.commands = commands;
         this.start = start;
+        this.reports = reports;
     }
 
     private Peers peers() {
@@ -192,11 +199,14 @@ public final class StateCalls implements PeerOperation {
     @Override
     public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
         return switch (operation) {
-            case FACTS ->
-                plugins()
+            case FACTS -> {
+                // The comparison runs on the deployer thread, so it must not be awaited in a callback of that thread.
+                List<ClusterPlugins.Entry> recorded = reports.recorded();
+                yield plugins()
                         .digests()
-                        .thenApply(digests -> JsonPayload.write(
-                                Survey.Facts.of(digests, settings.current().layout(), waitingListeners())));
+                        .thenApply(digests -> JsonPayload.write(Survey.Facts.of(
+                                digests, recorded, settings.current().layout(), waitingListeners())));
+            }
             case TURN -> CompletableFuture.completedFuture(JsonPayload.write(hasTurn.get()));
             default ->
                 CompletableFuture.completedFuture(JsonPayload.write(run(JsonPayload.read(payload, Order.class))));

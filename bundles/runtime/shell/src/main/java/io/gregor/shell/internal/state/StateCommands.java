@@ -43,7 +43,7 @@ public final class StateCommands implements CommandSet {
     private static final String FOR = "[--for TIME]: passed on to plugin:rollout, like the next two; default 30s";
     private static final String CONTENT = "[--content JSON]: what the file says; gregor shell adds this option";
     private static final String NAMED_FILES =
-            "[--files JSON]: by their paths, the schemas and the digests of the plugins that it names; gregor shell adds this too";
+            "[--files JSON]: by their paths, the schemas and the digests of the plugins and libraries that it names; gregor shell adds this too";
     private static final String PAGE = "See docs/operate/state.md.";
     private static final long TURN_LIMIT_MS = 60_000;
     private static final int LONGEST_NAME = 100;

@@ -83,7 +83,11 @@ public final class StateReader {
                         new SettingsSection(keys, plugins, image.features().isElrEnabled()),
                         new ListenersSection(keys, survey),
                         new NodesSection(keys, survey, image),
-                        new PluginsSection(survey, shipped, nodes.plugins(), Path.of(caller.resolve(file))),
+                        new PluginsSection(
+                                survey,
+                                shipped,
+                                new PluginCompanions(
+                                        survey, nodes.plugins(), Path.of(caller.resolve(file)), caller.isOwnUser())),
                         new TopicsSection(
                                 image,
                                 keys,

@@ -2,6 +2,9 @@ package io.gregor.shell.internal.state;
 
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.rollout.ClusterPlugins;
+import io.gregor.internal.rollout.RolloutKind;
+import io.gregor.internal.rollout.Standing;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.listener.ListenerLayout;
@@ -18,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the nodes have told of themselves, as far as the metadata lacks it. Immutable.
@@ -29,6 +33,7 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
      * The answer of one node. It holds no secret. The names of the components are the protocol.
      *
      * @param plugins the digest of each serving plugin
+     * @param recorded how it compares with the cluster's record; null from release 0.4
      * @param ownKeys the stored keys that people have set for the node, and that are no copies
      * @param ownLists the values of those that are lists of listeners, since the stored ones include the cluster's
      * @param ownListeners the listeners that it would have without the cluster's
@@ -37,12 +42,17 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
      */
     record Facts(
             Map<String, String> plugins,
+            @Nullable List<ClusterPlugins.Entry> recorded,
             List<String> ownKeys,
             Map<String, String> ownLists,
             List<String> ownListeners,
             Map<String, ListenerEntry> listeners,
             List<String> waiting) {
-        static Facts of(Map<String, String> plugins, ListenerLayout layout, List<String> waiting) {
+        static Facts of(
+                Map<String, String> plugins,
+                List<ClusterPlugins.Entry> recorded,
+                ListenerLayout layout,
+                List<String> waiting) {
             Map<String, ListenerEntry> listeners = new TreeMap<>();
             layout.lists()
                     .names()
@@ -51,11 +61,18 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
             lists.keySet().retainAll(ListenerLayoutKeys.LISTS);
             return new Facts(
                     plugins,
+                    recorded,
                     List.copyOf(layout.own().keySet()),
                     lists,
                     List.copyOf(layout.beneathCluster().names()),
                     listeners,
                     waiting);
+        }
+
+        Stream<ClusterPlugins.Entry> entries() {
+            return recorded == null
+                    ? Stream.empty()
+                    : recorded.stream().filter(one -> !one.digest().equals(RolloutKind.REMOVAL));
         }
 
         /** Says so if a listener with this protocol would replace one of these, or take the port of one, that demands more. */
@@ -150,6 +167,30 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
 
     boolean isEverywhere(String plugin, String digest) {
         return ofBrokers().allMatch(facts -> digest.equals(facts.plugins().get(plugin)));
+    }
+
+    /** The names of the {@code .cfg} files that are rolled out. */
+    SortedSet<String> cfgNames() {
+        return ofBrokers()
+                .flatMap(Facts::entries)
+                .map(ClusterPlugins.Entry::subject)
+                .filter(name -> name.endsWith(".cfg"))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Whether a rollout has brought this file, and each broker still has it. */
+    boolean hasAsRecorded(String cfg) {
+        return ofBrokers().allMatch(facts -> facts.entries()
+                .anyMatch(one -> one.subject().equals(cfg) && one.standing().kind() == Standing.Kind.SAME));
+    }
+
+    /** The salted digests that the brokers' copies of the record have for this file. They agree unless a rollout is under way. */
+    Set<String> recordedDigests(String cfg) {
+        return ofBrokers()
+                .flatMap(Facts::entries)
+                .filter(one -> one.subject().equals(cfg))
+                .map(ClusterPlugins.Entry::digest)
+                .collect(Collectors.toSet());
     }
 
     boolean isHere(String plugin, String digest) {

@@ -207,6 +207,7 @@ class SectionsTest {
     void aListenerThatTakesTheNameOrThePortOfASecuredOneIsWeaker() {
         Survey.Facts facts = new Survey.Facts(
                 Map.of(),
+                null,
                 List.of(),
                 Map.of(),
                 List.of(),
