@@ -51,6 +51,21 @@ test('plugins are shown live, refused and on trial', async () => {
   await look('filters');
 });
 
+test('brokers that differ alike share a row, and a silent one is named once', async () => {
+  const ofAllBrokers = /plugin\/list\?arg=--cluster/;
+  const same = {name: 'Checked', record: '2.0.0', rollout: 'r', serves: '2.0.0', state: 'same', reason: null};
+  const byHand = {serves: '1.0.0', state: 'by-hand', reason: SCRIPT};
+  const result = [{}, byHand, byHand, {serves: null, state: 'unknown'}].map((odd, i) => ({...same, node: i + 1, ...odd}));
+  await page.route(ofAllBrokers, route => route.fulfill({json: {result, notes: ['broker=4 cannot be asked: no reply']}}));
+  await goTo('Plugins');
+  await goTo('Deployed');
+  const differences = panel('Where brokers differ');
+  await sees(row(differences, '2, 3'), SCRIPT);
+  await sees(differences, 'broker=4 cannot be asked');
+  assert.equal(await differences.locator('tbody tr').count(), 1);
+  await page.unroute(ofAllBrokers);
+});
+
 test('the panels of a plugin appear, draw its numbers, keep its markup as text, and go with it', async () => {
   const markup = '<img src=x onerror=alert(5)>';
   const checks = panel(`Checks ${markup}`);

@@ -66,6 +66,15 @@ const SHIPPED = [
   {title: '', cell: row => switchButton(row.state === 'on' ? 'Disable' : 'Enable', row)},
 ];
 
+const DIFFERING = [
+  {title: 'Plugin or file', field: 'name', wrap: true},
+  {title: 'Nodes', field: 'nodes', wrap: true},
+  {title: 'State', field: 'state', cell: row => badge(row.state.replace('-', ' '), ['failed', 'missing', 'restored'].includes(row.state) ? 'bad' : 'warn')},
+  {title: 'Rolled out', field: 'record'},
+  {title: 'Serves', field: 'serves'},
+  {title: 'Why', field: 'reason', wrap: true},
+];
+
 export default function plugins(view, part, scope) {
   const drawPanels = pluginPanels(view, one => scopeOf(one) === scope);
   const isGone = () => !session.panels.some(one => scopeOf(one) === scope);
@@ -107,11 +116,26 @@ function filters(view) {
   return () => panel('Request filters', source, draw);
 }
 
+/** Shows where brokers differ, with one row for those that differ alike. A lone node has no such panel while all is well. */
+function differences(view) {
+  if (!session.roles.includes('broker')) return () => false;
+  const source = view.command(['plugin:list', '--cluster'], 5000);
+  const key = row => JSON.stringify([row.name, row.state, row.serves, row.reason]);
+  const drawTable = table(view, {key, none: 'The brokers that have answered serve the same plugins.', columns: DIFFERING});
+  // The notes below the table name a silent broker once, and not for each plugin.
+  const isSilent = row => row.state === 'unknown' && source.notes?.some(note => note.startsWith(`broker=${row.node} `));
+  const differing = rows => [...Map.groupBy(rows.filter(row => row.state !== 'same' && !isSilent(row)), key).values()]
+    .map(alike => ({...alike[0], nodes: alike.map(row => row.node)}));
+  const isShown = (rows = []) => source.error || source.notes?.length > 0 || rows.some(row => row.state !== 'same' || row.node !== rows[0].node);
+  return () => Boolean(isShown(source.result)) && panel('Where brokers differ', source, rows => drawTable(differing(rows)));
+}
+
 /** A plugin that just runs takes one row. Any other gets a card for each version, above them. */
 function deployed(view) {
   const source = view.command(['plugin:list'], 3000);
   const shipped = view.command(['plugin:list', '--available'], 30_000);
   const drawShipped = table(view, {key: row => row.name, none: 'This distribution has none.', columns: SHIPPED});
+  const drawDifferences = differences(view);
   const drawLive = table(view, {key: row => row.name, columns: LIVE});
   const draw = rows => {
     if (!rows.length) return empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.');
@@ -122,7 +146,7 @@ function deployed(view) {
       .map(row => ({...row, behind: rows.filter(other => other.name === row.name && other.state === 'behind')}));
     return [[...unsettled].map(name => plugin(name, rows.filter(row => row.name === name))), live.length > 0 && drawLive(live)];
   };
-  return () => [panel('Plugins', source, draw, tryJar()), panel('In the box', shipped, drawShipped)];
+  return () => [panel('Plugins', source, draw, tryJar()), drawDifferences(), panel('In the box', shipped, drawShipped)];
 }
 
 function plugin(name, versions) {
