@@ -42,6 +42,7 @@ class ShellJsonIT {
             "certificate:list --clients",
             "client:explain",
             "filter:list",
+            "plugin:list --cluster",
             "reassignment:list",
             "transaction:list");
 

@@ -46,6 +46,11 @@ class StateFileOfPluginsIT {
                     .containsPattern("plugin:rollout \\S+Checked.java \\S+text.jar \\S+Checked.cfg")
                     .contains("applied: commands=1");
             run(node, 0, "state:diff c.yaml --prune");
+            for (ShellPage.JsonObject object : ShellPage.ofTheNode().jsonObjects()) {
+                if (object.command().equals("plugin:list --cluster")) {
+                    new JsonShell(node).awaitNames(object, object.command());
+                }
+            }
             assertThat(node.shell("plugin:list --cluster state=same").output())
                     .contains("Checked ", "Checked.cfg ", "text ");
 
@@ -68,7 +73,9 @@ class StateFileOfPluginsIT {
     }
 
     private String run(GregorProcess node, int status, String command) {
-        Finished result = GregorProcess.gregor(folder, ("shell --home " + node.home() + " " + command).split(" "));
+        Finished result = GregorProcess.gregor(
+                folder,
+                ("shell --home " + node.home() + " " + command.replace("c.yaml", folder + "/c.yaml")).split(" "));
         assertThat(result.status()).as(result.output()).isEqualTo(status);
         return result.output();
     }
