@@ -52,12 +52,12 @@ record Build(String name, Kind kind, int serial) {
         String range = ",%s;version=\"[%d,%d)\"".formatted(library, kind.library(), kind.library() + 1);
         return jar.imports("io.gregor.api,org.osgi.framework" + (kind.library() == 0 ? "" : range))
                 .header("Service-Component", "OSGI-INF/teller.xml")
-                .text("OSGI-INF/teller.xml", component())
+                .text("OSGI-INF/teller.xml", component(name, apiKey(name), kind, Teller.class))
                 .classes(Teller.class)
                 .bytes();
     }
 
-    private String component() {
+    static String component(String name, short apiKey, Kind kind, Class<?> handler) {
         return """
                 <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="%s" init="2" configuration-policy="%s">
                   <property name="api.key" type="Integer" value="%d"/>
@@ -67,12 +67,7 @@ record Build(String name, Kind kind, int serial) {
                   <implementation class="%s"/>
                 </scr:component>
                 """
-                .formatted(
-                        name,
-                        kind == Kind.CONFIGURED ? "require" : "optional",
-                        apiKey(name),
-                        kind,
-                        Teller.class.getName());
+                .formatted(name, kind == Kind.CONFIGURED ? "require" : "optional", apiKey, kind, handler.getName());
     }
 
     private String source() {

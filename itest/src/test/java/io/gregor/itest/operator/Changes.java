@@ -135,13 +135,20 @@ final class Changes implements Subject {
 
     /** Takes back a recent change of any node that runs. */
     private void undo(Node node) {
-        site.dice()
-                .any(journal.stream()
-                        .filter(entry -> site.running().stream()
-                                .anyMatch(owner -> entry.id().endsWith("@" + owner.id())))
-                        .limit(LATEST))
-                .ifPresent(entry ->
-                        takeBack(node, entry, "change:undo " + entry.id().replace("@" + node.id(), "")));
+        site.dice().any(undoable().limit(LATEST)).ifPresent(entry -> undo(node, entry.id()));
+    }
+
+    /** Takes back this change, unless it is undone or its node is down. */
+    void undo(Node node, String id) {
+        undoable()
+                .filter(entry -> entry.id().equals(id))
+                .findFirst()
+                .ifPresent(entry -> takeBack(node, entry, "change:undo " + id.replace("@" + node.id(), "")));
+    }
+
+    private Stream<Entry> undoable() {
+        return journal.stream().filter(entry -> site.running().stream()
+                .anyMatch(owner -> entry.id().endsWith("@" + owner.id())));
     }
 
     /** The node may choose something that the model lacks, such as a reload, but nothing older than the model's newest change. */

@@ -3,10 +3,6 @@ package io.gregor.itest.operator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Changes what all nodes share: an ACL, a quota, a topic's setting, a guard rail, and a plugin that is rolled out. */
+/** Changes what all nodes share: an ACL, a quota, a topic's setting, and a guard rail. */
 final class ClusterValues implements Subject {
-    static final List<String> PLUGINS = List.of("rolled", "io.gregor.guardrails");
+    static final String PLUGIN = "io.gregor.guardrails";
 
     private static final int NONE = 0;
 
@@ -46,13 +42,7 @@ final class ClusterValues implements Subject {
                 "guardrail:set durable acks-all --topic rail#",
                 "guardrail:unset durable",
                 "guardrail:list",
-                "rail#"),
-        ROLLOUT(
-                "rollout:show",
-                "plugin:rollout JAR --for 1s --allow-idle --max-errors 100% --max-latency 1000x",
-                "plugin:remove rolled --cluster",
-                "plugin:list name=rolled state=live",
-                " 0\\.#\\.0 ");
+                "rail#");
 
         private final String prepare;
         private final String set;
@@ -77,15 +67,12 @@ final class ClusterValues implements Subject {
     @Override
     public List<Step> steps() {
         return Stream.of(Kind.values())
-                .map(kind -> Step.live(
-                        kind.set.split(" ", 2)[0] + " or its opposite",
-                        kind == Kind.ROLLOUT ? 2 : 3,
-                        node -> change(node, kind)))
+                .map(kind -> Step.live(kind.set.split(" ", 2)[0] + " or its opposite", 3, node -> change(node, kind)))
                 .toList();
     }
 
     private void change(Node node, Kind kind) {
-        if (site.down().isPresent() && (kind == Kind.ROLLOUT || !values.containsKey(kind))) {
+        if (site.down().isPresent() && !values.containsKey(kind)) {
             return;
         }
         if (values.putIfAbsent(kind, NONE) == null) {
@@ -96,9 +83,7 @@ final class ClusterValues implements Subject {
                         .filter(value -> value != values.get(kind))
                         .boxed()
                         .toList());
-        String set = kind == Kind.ROLLOUT
-                ? kind.set.replace("JAR", jar(node, next).toString())
-                : kind.set.replace("#", String.valueOf(next));
+        String set = kind.set.replace("#", String.valueOf(next));
         store(node, kind, next == NONE ? kind.unset : set, next, Ruling.ACCEPTED);
     }
 
@@ -113,33 +98,9 @@ final class ClusterValues implements Subject {
                 kind,
                 line,
                 previous,
-                Ruling.ACCEPTED
-                        .refusedIf(values.get(kind) != next, "its value has changed since")
-                        .refusedIf(kind == Kind.ROLLOUT && site.down().isPresent(), "a broker is down"));
-        if (kind == Kind.ROLLOUT) {
-            changes.rememberAs(
-                    node.ask("change:list --local source=rollout -o json --top 1")
-                            .output()
-                            .replaceAll("(?s).*\"change\":(\\d+).*", "$1@" + node.id()),
-                    undo);
-        } else {
-            changes.remember(node, output.get(), undo);
-        }
+                Ruling.ACCEPTED.refusedIf(values.get(kind) != next, "its value has changed since"));
+        changes.remember(node, output.get(), undo);
         return true;
-    }
-
-    private static Path jar(Node node, int version) {
-        Path jar = node.home().resolveSibling("rolled-" + version + ".jar");
-        try {
-            return Files.exists(jar)
-                    ? jar
-                    : Files.setAttribute(
-                            Files.write(jar, new Build("rolled", Build.Kind.PLAIN, version).bytes()),
-                            "unix:mode",
-                            0644);
-        } catch (IOException fault) {
-            throw new UncheckedIOException(fault);
-        }
     }
 
     @Override

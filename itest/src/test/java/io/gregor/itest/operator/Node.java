@@ -16,6 +16,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.utils.Utils;
 
 /** A combined node with a file of its own, and the model of its settings. What is done to it goes into the script. */
@@ -30,6 +31,7 @@ final class Node {
     private final NodeProcess process;
     private final Script script;
     private Layers layers = Layers.ofFile(Map.of());
+    private Optional<String> reply = Optional.empty();
     private boolean isUp;
     private boolean wasKilled;
     private NodeJmx jmx;
@@ -66,6 +68,15 @@ final class Node {
         layers = next;
     }
 
+    /** Sets what the rolled-out handler must respond from the first answer of the next start on. */
+    void expectReply(Optional<String> next) {
+        reply = next;
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     /** Whether it should be running. */
     boolean isUp() {
         return isUp;
@@ -90,6 +101,7 @@ final class Node {
     }
 
     void awaitReady() {
+        HandlerCalls.checkFirstAnswers(this, reply);
         process.awaitResponse(port, GregorProcess.READY_LIMIT.multipliedBy(2));
     }
 

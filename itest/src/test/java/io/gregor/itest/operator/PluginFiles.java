@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Adds, overwrites and removes the plugins, libraries and configurations in {@code deploy/}, and knows what is there. */
@@ -37,8 +39,14 @@ final class PluginFiles {
      * @param builds by the name of the file
      * @param words by PID
      * @param history all steps that have changed it
+     * @param seen the builds that were there while the node ran
      */
-    record Folder(Map<String, Build> builds, Map<String, String> words, List<String> history) {}
+    record Folder(Map<String, Build> builds, Map<String, String> words, List<String> history, Set<Build> seen) {
+        Folder copy() {
+            return new Folder(
+                    new TreeMap<>(builds), new TreeMap<>(words), new ArrayList<>(history), new HashSet<>(seen));
+        }
+    }
 
     private interface Content {
         byte[] bytes() throws IOException;
@@ -54,7 +62,23 @@ final class PluginFiles {
     }
 
     Folder of(Node node) {
-        return folders.computeIfAbsent(node, first -> new Folder(new TreeMap<>(), new TreeMap<>(), new ArrayList<>()));
+        return folders.computeIfAbsent(
+                node, first -> new Folder(new TreeMap<>(), new TreeMap<>(), new ArrayList<>(), new HashSet<>()));
+    }
+
+    /** Returns what takes the model of this node's folder back to the present. */
+    Runnable archive(Node node) {
+        Folder archived = of(node).copy();
+        return () -> folders.put(node, archived.copy());
+    }
+
+    /** Whether several versions of one name have come while the node was down. */
+    boolean hasUnseenRivals(Node node) {
+        List<String> unseen = of(node).builds().values().stream()
+                .filter(build -> !of(node).seen().contains(build))
+                .map(Build::name)
+                .toList();
+        return Set.copyOf(unseen).size() < unseen.size();
     }
 
     /** Any build of this run, also one whose file is gone. */
@@ -117,7 +141,7 @@ final class PluginFiles {
             Path part = Files.copy(
                     Files.write(node.home().resolveSibling(original), content.bytes()),
                     node.home().resolve("part"));
-            // The node orders versions by the time of their files, whose clock ticks only every few milliseconds.
+            // The node orders new files by their times, whose clock ticks only every few milliseconds.
             Object created = Files.getAttribute(part, "unix:ctime");
             Waits.soon()
                     .pollInterval(Duration.ofMillis(2))

@@ -40,6 +40,8 @@ final class RandomOperator implements AutoCloseable {
         Changes changes = new Changes(site, subjects);
         files = new FileEdits(site, changes);
         OpenListeners open = new OpenListeners(site, machines);
+        plugins = new PluginFiles(site, new Dice(~seed));
+        Rollouts rollouts = new Rollouts(site, changes);
         subjects.addAll(List.of(
                 new Processes(site),
                 machines,
@@ -51,8 +53,9 @@ final class RandomOperator implements AutoCloseable {
                 new Certificates(site, changes, machines, open),
                 new Pools(site, changes, open),
                 new ClusterValues(site, changes),
+                rollouts,
+                new Homes(site, subjects, plugins, rollouts),
                 new HiddenEdits()));
-        plugins = new PluginFiles(site, new Dice(~seed));
         masks = new Masks(site, new Dice(Long.rotateLeft(seed, Integer.SIZE)));
         stateFiles = new StateFiles(site, changes, open, new Dice(seed * seed), this::follow);
         if (hasPlugins) {

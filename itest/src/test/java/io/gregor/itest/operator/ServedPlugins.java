@@ -1,15 +1,12 @@
 package io.gregor.itest.operator;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.operator.PluginFiles.Folder;
-import io.gregor.testkit.RawClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.kafka.common.requests.ApiVersionsRequest;
-import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.osgi.framework.Version;
 
 /**
@@ -27,6 +22,8 @@ import org.osgi.framework.Version;
  */
 final class ServedPlugins implements Subject {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final List<String> ROLLED_OUT =
+            List.of(ClusterValues.PLUGIN, RolledFile.HANDLER_NAME, RolledFile.LIBRARY_NAME);
 
     private final PluginFiles files;
     private final Map<Node, Seen> seen = new HashMap<>();
@@ -73,12 +70,23 @@ final class ServedPlugins implements Subject {
                     "%s%n%s lists %s%nand replies %s".formatted(wrong.getMessage(), node, rows, replies));
         }
         seen.put(node, new Seen(folder.history().size(), replies));
+        folder.seen().addAll(folder.builds().values());
+    }
+
+    @Override
+    public Runnable archive(Node node) {
+        Runnable folder = files.archive(node);
+        Seen archived = seen.get(node);
+        return () -> {
+            folder.run();
+            seen.put(node, archived);
+        };
     }
 
     /** The node gives a source file a version of its own. */
     private static void checkListed(Folder folder, List<Row> rows) {
         assertThat(rows.stream()
-                        .filter(row -> !ClusterValues.PLUGINS.contains(row.name())
+                        .filter(row -> !ROLLED_OUT.contains(row.name())
                                 && !Masks.PLUGINS.contains(row.name().replace("io.gregor.", ""))
                                 && !row.state().equals("leaving")
                                 && !row.file().endsWith(".cfg"))
@@ -163,21 +171,10 @@ final class ServedPlugins implements Subject {
     /** The replies of the plugins whose API the node lists. */
     private static Map<String, Reply> replies(Node node) {
         Map<String, Reply> replies = new TreeMap<>();
-        try (RawClient client = RawClient.connect(node.port())) {
-            var apis = (ApiVersionsResponse) client.call(new ApiVersionsRequest.Builder().build((short) 4), 1);
-            for (String plugin : Build.PLUGINS) {
-                if (apis.apiVersion(Build.apiKey(plugin)) != null) {
-                    client.sendFrame(ByteBuffer.allocate(11)
-                            .putShort(Build.apiKey(plugin))
-                            .array());
-                    String[] words = UTF_8.decode(client.readFrame().position(Integer.BYTES + 1))
-                            .toString()
-                            .split(" ");
-                    replies.put(plugin, new Reply(words[0], Integer.parseInt(words[1]), words[2]));
-                }
-            }
-        } catch (IOException fault) {
-            throw new AssertionError("a listed API of " + node + " does not respond: " + fault, fault);
+        for (String plugin : Build.PLUGINS) {
+            HandlerCalls.ifListed(node, Build.apiKey(plugin))
+                    .map(text -> text.split(" "))
+                    .ifPresent(words -> replies.put(plugin, new Reply(words[0], Integer.parseInt(words[1]), words[2])));
         }
         return replies;
     }

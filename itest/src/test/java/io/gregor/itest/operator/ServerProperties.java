@@ -13,9 +13,35 @@ final class ServerProperties {
 
     static List<String> lines(Site site, Node node) {
         Layers file = Layers.ofFile(node.layers().written());
-        List<String> lines = new ArrayList<>(List.of(
+        List<String> lines = common(site, node, "broker,controller");
+        lines.addAll(List.of(
+                "listeners=" + listeners(site, node, file),
+                "listener.security.protocol.map=CONTROLLER:PLAINTEXT," + INTER_BROKER + ":PLAINTEXT"
+                        + entries(file, listener -> ":" + listener.protocol())));
+        if (!file.listeners().values().stream().allMatch(Listener::isAdvertisedAsBound)) {
+            lines.add("advertised.listeners=" + interBroker(node)
+                    + entries(file, listener -> "://" + listener.advertised(node)));
+        }
+        file.written().forEach((key, value) -> {
+            if (!Listener.isKey(key)) {
+                lines.add(key + "=" + (value instanceof Store store ? store.in(node.home()) : value));
+            }
+        });
+        return lines;
+    }
+
+    /** The file of a broker that is no voter, and has no listeners of its own for clients. */
+    static List<String> ofNewBroker(Site site, Node node) {
+        List<String> lines = common(site, node, "broker");
+        lines.add("listeners=" + interBroker(node));
+        lines.add("listener.security.protocol.map=CONTROLLER:PLAINTEXT," + INTER_BROKER + ":PLAINTEXT");
+        return lines;
+    }
+
+    private static List<String> common(Site site, Node node, String roles) {
+        return new ArrayList<>(List.of(
                 "node.id=" + node.id(),
-                "process.roles=broker,controller",
+                "process.roles=" + roles,
                 "log.dirs=data",
                 "offsets.topic.replication.factor=" + site.nodes().size(),
                 "controller.listener.names=CONTROLLER",
@@ -30,20 +56,7 @@ final class ServerProperties {
                 "ssl.keystore.type=PEM",
                 "gregor.cluster.secret=" + "of-the-random-operator-".repeat(2),
                 "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
-                "super.users=User:ANONYMOUS",
-                "listeners=" + listeners(site, node, file),
-                "listener.security.protocol.map=CONTROLLER:PLAINTEXT," + INTER_BROKER + ":PLAINTEXT"
-                        + entries(file, listener -> ":" + listener.protocol())));
-        if (!file.listeners().values().stream().allMatch(Listener::isAdvertisedAsBound)) {
-            lines.add("advertised.listeners=" + interBroker(node)
-                    + entries(file, listener -> "://" + listener.advertised(node)));
-        }
-        file.written().forEach((key, value) -> {
-            if (!Listener.isKey(key)) {
-                lines.add(key + "=" + (value instanceof Store store ? store.in(node.home()) : value));
-            }
-        });
-        return lines;
+                "super.users=User:ANONYMOUS"));
     }
 
     /** The whole value of {@code listeners} for these settings. */

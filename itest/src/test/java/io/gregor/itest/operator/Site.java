@@ -12,7 +12,7 @@ record Site(List<Node> nodes, Ports ports, Dice dice, Script script) implements 
     static Site in(Path directory, int nodeCount, long seed) {
         Script script = new Script();
         script.add("cd " + directory);
-        Ports ports = new Ports(nodeCount);
+        Ports ports = new Ports(nodeCount + 1); // one more for a broker that joins
         List<Node> nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(id -> new Node(id, ports.interBroker(id), directory.resolve("node-" + id), script))
                 .toList();

@@ -16,6 +16,11 @@ interface Subject {
     /** Brings the subject's model up to date with what a step has done to a node, which may be down. */
     default void follow(Node node) {}
 
+    /** Returns what takes the model back to the present, if the plugins in the home of this stopped node are restored. */
+    default Runnable archive(Node node) {
+        return () -> {};
+    }
+
     /** Asserts what must be true of a running node as soon as a command has returned. */
     default void checkAtOnce(Node node) {}
 
