@@ -7,6 +7,7 @@ import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.testkit.RawClient;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -38,8 +39,10 @@ final class HandlerCalls {
     /**
      * Calls the rolled-out handler of a starting node in two ways, until the node answers or ends. A client that asks for the
      * APIs first sees that the handler is missing, but may be kept waiting. One that does not ask gets the earliest response.
+     *
+     * @param onOpen runs whenever the node has read a request
      */
-    static void checkFirstAnswers(Node node, Optional<String> expected) {
+    static void checkFirstAnswers(Node node, Optional<String> expected, Runnable onOpen) {
         CompletableFuture<Void> asking = Background.run(() -> polling().until(() -> {
             try (RawClient client = RawClient.connect(node.port())) {
                 assertThat(ifListed(client, RolledFile.API_KEY))
@@ -55,10 +58,13 @@ final class HandlerCalls {
                 assertThat(Optional.of(call(client, RolledFile.API_KEY)))
                         .as("an early answer of %s", node)
                         .isEqualTo(expected);
-                return asking.isDone();
-            } catch (IOException notYet) {
-                return asking.isDone();
+                onOpen.run();
+            } catch (IOException fault) {
+                if (fault instanceof EOFException) {
+                    onOpen.run();
+                }
             }
+            return asking.isDone();
         });
         asking.join();
     }

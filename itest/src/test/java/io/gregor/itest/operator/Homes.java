@@ -40,7 +40,7 @@ final class Homes implements Subject {
                 whileDown("move a home by cp or tar", 4, this::move),
                 whileDown("archive a home", 4, this::keepArchive),
                 whileDown("restore an older home", 5, this::restore),
-                Step.live("a new broker joins", 2, this::join));
+                Step.live("a new broker joins", 4, this::join));
     }
 
     /** Among the files that a node has never seen, the times do decide. */

@@ -9,8 +9,11 @@ import io.gregor.itest.NodeJmx;
 import io.gregor.itest.ShellSocket;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.operator.plugin.Quoter;
+import io.gregor.testkit.Commands;
 import io.gregor.testkit.NodeProcess;
 import io.gregor.testkit.Program;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -32,6 +35,7 @@ final class Node {
     private final Script script;
     private Layers layers = Layers.ofFile(Map.of());
     private Optional<String> reply = Optional.empty();
+    private String servedVersion = "";
     private boolean isUp;
     private boolean wasKilled;
     private NodeJmx jmx;
@@ -71,6 +75,18 @@ final class Node {
     /** Sets what the rolled-out handler must respond from the first answer of the next start on. */
     void expectReply(Optional<String> next) {
         reply = next;
+        if (isUp) {
+            servedVersion = version();
+        }
+    }
+
+    private String version() {
+        return reply.map(text -> text.split(" ", 2)[0]).orElse("");
+    }
+
+    /** A broker mostly has a missed version before its listeners open, so the gate keeps that version from starting until then. */
+    private File gate() {
+        return home().resolve(Quoter.GATE + version()).toFile();
     }
 
     boolean isAlive() {
@@ -94,6 +110,9 @@ final class Node {
 
     /** Starts the process, and returns at once. */
     void launch() {
+        if (!version().equals(servedVersion)) {
+            Commands.run(List.of("touch", gate().toString()));
+        }
         script.add("gregor start %s/server.properties --home %s & node%d=$!".formatted(this, this, id));
         process.start(GREGOR, file(), List.of());
         layers = layers.reloaded();
@@ -101,7 +120,8 @@ final class Node {
     }
 
     void awaitReady() {
-        HandlerCalls.checkFirstAnswers(this, reply);
+        HandlerCalls.checkFirstAnswers(this, reply, gate()::delete);
+        gate().delete();
         process.awaitResponse(port, GregorProcess.READY_LIMIT.multipliedBy(2));
     }
 
