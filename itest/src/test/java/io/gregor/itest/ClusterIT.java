@@ -7,6 +7,7 @@ import io.gregor.itest.plugins.CatchUpCases;
 import io.gregor.itest.plugins.RecordFilterCases;
 import io.gregor.itest.plugins.RolloutCases;
 import io.gregor.itest.plugins.TopicRuleCases;
+import io.gregor.itest.plugins.recorded.JointRolloutCases;
 import io.gregor.itest.plugins.services.PluginServicesCases;
 import io.gregor.itest.replication.ClusterDefaultCases;
 import io.gregor.itest.replication.ClusterListenerCases;
@@ -84,6 +85,9 @@ class ClusterIT {
 
     @Nested
     class CatchUp extends CatchUpCases {}
+
+    @Nested
+    class JointRollout extends JointRolloutCases {}
 
     @Nested
     class ReplicaBean extends ReplicaBeanCases {}

@@ -1,0 +1,46 @@
+package io.gregor.itest.plugins.recorded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gregor.itest.SharedCluster;
+import io.gregor.itest.cluster.Cluster;
+import io.gregor.itest.shipped.Operator;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A handler, its library and its renamed key are one change. */
+public class JointRolloutCases {
+    private final Cluster cluster = SharedCluster.borrow();
+
+    @TempDir
+    private Path files;
+
+    @AfterEach
+    void removePlugins() {
+        cluster.restore();
+        for (String subject : List.of("Checked", "text", "Checked.cfg")) {
+            cluster.shell(1, "plugin:remove " + subject + " --cluster --force");
+        }
+    }
+
+    @Test
+    void oneCommandBringsThreeFilesAndOneUndoTakesThemBack() throws IOException {
+        CheckedVersion first = CheckedVersion.write(files, 1);
+        CheckedVersion second = CheckedVersion.write(files, 2);
+        Operator operator = new Operator(cluster.spec(1).home());
+        operator.run(first.rollout());
+
+        try (HandlerCalls calls = new HandlerCalls(cluster)) {
+            assertThat(operator.run(second.rollout())).contains("rolled out", "nodes=1,2,3");
+            second.awaitOn(cluster, Cluster.BROKERS);
+
+            assertThat(operator.run("change:undo")).contains("rolled out", "nodes=1,2,3");
+            first.awaitOn(cluster, Cluster.BROKERS);
+            calls.finish(first, second);
+        }
+    }
+}
