@@ -1,4 +1,4 @@
-package io.gregor.itest.longrun;
+package io.gregor.itest.longrun.rollouts;
 
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +7,8 @@ import io.gregor.itest.LongRun;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.NodeSpec;
+import io.gregor.itest.longrun.ClientReport;
+import io.gregor.itest.longrun.DefaultClients;
 import io.gregor.itest.plugins.RolloutJars;
 import io.gregor.itest.security.TestCertificates;
 import io.gregor.itest.security.TestKey;
