@@ -72,8 +72,13 @@ class PluginsFollowTheReleaseIT {
                 assertThat(roll("shell update:undo", previous, load)).contains("undone: ");
 
                 cluster.add(JOINING);
-                assertThat(cluster.shell(JOINING, "plugin:list").output()).contains("guardrails");
+                assertThat(cluster.shell(JOINING, "plugin:list state=live").output())
+                        .contains("guardrails");
                 awaitPlugins(JOINING, current);
+                soon().untilAsserted(() -> assertThat(
+                                cluster.shell(JOINING, "cluster:status").output())
+                        .doesNotContain(
+                                "without the cluster's guard rails", "is not as the cluster has rolled it out"));
                 new Operator(cluster.spec(JOINING).home()).run("plugin:enable transforms --cluster");
                 awaitPlugins(1, previous);
                 System.out.println("PASSED: partitions=" + orders.size() + " rounds=" + load.awaitProgress());
@@ -81,6 +86,10 @@ class PluginsFollowTheReleaseIT {
         }
     }
 
+    /**
+     * The joining broker waits without a limit that the test could reach. Beside release 0.4, which has no record of plugins, it
+     * waits only for the guard rails, and gets the other plugins while it serves.
+     */
     private GregorNode node(NodeSpec spec) {
         NodeSpec member = spec.with(List.of("gregor.cluster.secret=the-secret-of-this-test"));
         return spec.id() == JOINING
