@@ -189,9 +189,9 @@ final class MissedRollouts {
     }
 
     private synchronized void withdraw(List<Revision> revisions) {
-        List<Revision> first = revisions.stream()
-                .filter(one -> !one.withdrawn().isEmpty() && !withdrawn.contains(one))
-                .toList();
+        List<Revision> first = new ArrayList<>(revisions);
+        first.removeIf(one -> one.withdrawn().isEmpty());
+        first.removeAll(withdrawn);
         if (!first.isEmpty()) {
             host.plugins().withdraw(first.stream().map(Revision::wanted).toList());
             withdrawn.addAll(first);

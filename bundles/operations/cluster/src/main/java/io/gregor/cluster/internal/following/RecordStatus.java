@@ -49,7 +49,7 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
         }
         CompletableFuture<Boolean> next = new CompletableFuture<>();
         CompletableFuture<Boolean> running = comparison.updateAndGet(previous -> previous.isDone() ? next : previous);
-        if (running.equals(next)) {
+        if (running == next) {
             host.later(0, () -> compare(next));
         }
         host.await(running, COMPARE_LIMIT_MS);

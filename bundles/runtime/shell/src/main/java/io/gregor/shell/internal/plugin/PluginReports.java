@@ -60,7 +60,7 @@ public final class PluginReports implements PeerOperation {
         }
         CompletableFuture<Optional<Map<String, String>>> next = new CompletableFuture<>();
         var running = reading.updateAndGet(previous -> previous.isDone() ? next : previous);
-        if (running.equals(next)) {
+        if (running == next) {
             var unused = deployer.digests().handle((all, fault) -> next.complete(Optional.ofNullable(all)));
         }
         return running.copy().completeOnTimeout(Optional.empty(), limitMs, TimeUnit.MILLISECONDS);
