@@ -16,12 +16,15 @@ import io.gregor.itest.security.TestCertificates;
 import io.gregor.itest.security.TestKey;
 import io.gregor.itest.security.TestStores;
 import io.gregor.itest.shipped.Operator;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.ElectLeadersRequest;
@@ -87,6 +90,49 @@ class JoiningBrokersIT {
         first.assertFirstOn(cluster, NEW);
         first.assertFirstOn(cluster, 3);
         first.awaitOn(cluster, cluster.running());
+    }
+
+    @Test
+    void aBrokerThatHasMissedALibraryMovesItsPluginBeforeItsFirstResponse() throws IOException {
+        run("plugin:rollout " + first.writeLibrary(1, "patched") + CheckedVersion.BRIEFLY);
+        cluster.stop(3);
+        run("plugin:undo text --skip 3");
+
+        first.assertFirstOn(cluster, 3);
+        cluster.kill(3);
+        first.assertFirstOn(cluster, 3);
+    }
+
+    @Test
+    void aNewBrokerGetsTheEarlierLibraryThatAPluginStillNeeds() {
+        run("plugin:rollout " + second.library() + CheckedVersion.BRIEFLY);
+
+        first.assertFirstOn(cluster, NEW);
+        cluster.kill(NEW);
+        first.assertFirstOn(cluster, NEW);
+    }
+
+    @Test
+    void aRestoreOfDeployBringsNoEarlierVersionBack() throws IOException {
+        Path deploy = cluster.spec(3).home().resolve("deploy");
+        Path backup = Files.createDirectory(directory.resolve("backup"));
+        copy(deploy, backup);
+        run(second.rollout());
+        cluster.stop(3);
+        Utils.delete(deploy.toFile());
+        copy(backup, Files.createDirectory(deploy));
+        Folders.protect(deploy);
+
+        second.assertFirstOn(cluster, 3);
+        second.awaitOn(cluster, List.of(3));
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.list(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(file.getFileName()));
+            }
+        }
     }
 
     @Test

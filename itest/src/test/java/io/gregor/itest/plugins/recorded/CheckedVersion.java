@@ -28,7 +28,7 @@ public record CheckedVersion(int number, Path folder) {
     public static final String VALUE = "hidden-value-";
 
     private static final String LIBRARY =
-            "package text; public class Text { public static String v%1$d() { return \"lib%1$d\"; } }";
+            "package text; public class Text { public static String v%1$d() { return \"%2$s\"; } }";
 
     private static final String HANDLER =
             """
@@ -55,29 +55,27 @@ public record CheckedVersion(int number, Path folder) {
     /** Writes the three files into a new folder of this directory. */
     public static CheckedVersion write(Path directory, int number) throws IOException {
         Path folder = Files.createDirectories(directory.resolve("version-" + number));
-        Path library = Files.writeString(folder.resolve("Text.java"), LIBRARY.formatted(number));
-        assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(
-                                null,
-                                null,
-                                null,
-                                "--release",
-                                "17",
-                                "-proc:none",
-                                "-cp",
-                                folder.toString(),
-                                library.toString()))
-                .isZero();
         CheckedVersion version = new CheckedVersion(number, folder);
-        PluginJar.named("text", number + ".0.0")
-                .imports("org.osgi.framework")
-                .header("Export-Package", "text;version=" + number)
-                .file("text/Text.class", Files.readAllBytes(folder.resolve("Text.class")))
-                .writeTo(version.library());
+        version.writeLibrary(0, "lib" + number);
         Files.writeString(folder.resolve("Checked.java"), HANDLER.formatted(number, Requests.CHECKED_API));
         Files.writeString(folder.resolve("Checked.cfg"), "key" + number + "=" + VALUE + number + "\n");
         Folders.protect(folder);
         return version;
+    }
+
+    /** Writes a minor version of the library, which puts this word into the response, and returns its jar. */
+    public Path writeLibrary(int minor, String word) throws IOException {
+        Path source = Files.writeString(folder.resolve("Text.java"), LIBRARY.formatted(number, word));
+        String[] arguments = {"--release", "17", "-proc:none", "-cp", folder.toString(), source.toString()};
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
+        Path jar = PluginJar.named("text", number + "." + minor + ".0")
+                .imports("org.osgi.framework")
+                .header("Export-Package", "text;version=" + number + "." + minor)
+                .file("text/Text.class", Files.readAllBytes(folder.resolve("Text.class")))
+                .writeTo(folder.resolve("text-" + number + "." + minor + ".0.jar"));
+        Folders.protect(folder);
+        return jar;
     }
 
     /** The command that rolls out all three files. */
@@ -125,7 +123,8 @@ public record CheckedVersion(int number, Path folder) {
         Waits.get(start);
     }
 
-    private Path library() {
+    /** The jar of the library. */
+    public Path library() {
         return folder.resolve("text-" + number + ".0.0.jar");
     }
 }

@@ -6,6 +6,7 @@ import io.gregor.itest.SharedCluster;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.shipped.Operator;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -42,5 +43,26 @@ public class JointRolloutCases {
             first.awaitOn(cluster, Cluster.BROKERS);
             calls.finish(first, second);
         }
+    }
+
+    @Test
+    void aPluginMovesWithALibraryThatIsRolledOutAloneAndBackWithItsUndo() throws IOException {
+        CheckedVersion first = CheckedVersion.write(files, 1);
+        Operator operator = new Operator(cluster.spec(1).home());
+        operator.run(first.rollout());
+
+        operator.run("plugin:rollout " + first.writeLibrary(1, "patched") + CheckedVersion.BRIEFLY);
+        assertThat(Cluster.BROKERS)
+                .allSatisfy(
+                        id -> assertThat(Requests.hear(cluster.spec(id).port())).contains("patched"));
+
+        operator.run("change:undo");
+        first.awaitOn(cluster, Cluster.BROKERS);
+
+        Path misnamed =
+                Files.move(first.folder().resolve("Checked.cfg"), first.folder().resolve("checked.cfg"));
+        assertThat(cluster.shell(1, "plugin:rollout " + misnamed + CheckedVersion.BRIEFLY)
+                        .output())
+                .contains("no plugin reads file=checked.cfg", "pids=Checked");
     }
 }

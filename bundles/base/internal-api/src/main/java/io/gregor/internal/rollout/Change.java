@@ -24,6 +24,9 @@ public record Change(String kind, String title, Map<String, String> content, Lis
     /** Beside {@link #SUBJECT} in an undo: the digest of the version that it takes back. */
     public static final String WITHDRAWN = "withdrawn";
 
+    /** Beside {@link #SUBJECT} for a library: its major version. */
+    public static final String MAJOR = "major";
+
     /** The id of the rollout, once the change has one. */
     public static final String ROLLOUT = "rollout";
 

@@ -26,6 +26,9 @@ public interface LocalPlugins {
      */
     List<String> install(List<Change> changes);
 
+    /** Keeps these versions of libraries for the plugins that the live versions do not suit. It skips one that fails its checks. */
+    void keepSpares(List<Change> libraries);
+
     /** Takes the withdrawn versions out of service, and renames their files. */
     void withdraw(List<Wanted> subjects);
 

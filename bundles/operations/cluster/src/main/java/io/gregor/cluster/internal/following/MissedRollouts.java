@@ -122,6 +122,9 @@ final class MissedRollouts {
                 .collect(Collectors.groupingBy(Revision::rollout, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .forEach(revisions -> fetch(revisions, brokers, missing).ifPresent(fetched::add));
+        if (!fetched.isEmpty()) {
+            fetchSpares(brokers);
+        }
         Map<String, String> refused = fetched.isEmpty() ? Map.of() : rollouts.catchUp(fetched);
         List<Revision> left = due.stream()
                 .filter(one -> missing.containsKey(one) || refused.containsKey(one.rollout()))
@@ -162,12 +165,25 @@ final class MissedRollouts {
         }
     }
 
+    /** A plugin that needs one which does not come fails, and says what it lacks. */
+    private void fetchSpares(Supplier<List<Integer>> brokers) {
+        host.plugins()
+                .keepSpares(keeper.known().record().revisions().stream()
+                        .flatMap(one -> one.spares().stream())
+                        .flatMap(one -> fetch(one, brokers).stream())
+                        .map(RecordCalls.Sent::change)
+                        .toList());
+    }
+
+    private Optional<RecordCalls.Sent> fetch(Revision revision, Supplier<List<Integer>> brokers) {
+        return calls.fetch(revision, List.of()).or(() -> calls.fetch(revision, brokers.get()));
+    }
+
     private Optional<Missed> fetch(
             List<Revision> revisions, Supplier<List<Integer>> brokers, Map<Revision, String> missing) {
         List<RecordCalls.Sent> files = new ArrayList<>();
         for (Revision revision : revisions) {
-            Optional<RecordCalls.Sent> sent =
-                    calls.fetch(revision, List.of()).or(() -> calls.fetch(revision, brokers.get()));
+            Optional<RecordCalls.Sent> sent = fetch(revision, brokers);
             if (sent.isEmpty()) {
                 revisions.forEach(one -> missing.put(
                         one,

@@ -43,6 +43,7 @@ public final class RecordStatus implements ClusterPlugins, StatusSource {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // whether this call has put its own future there
     public List<Entry> entries() {
         if (keeper.known().record().revisions().isEmpty()) {
             return List.of();

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
@@ -21,6 +23,7 @@ import org.apache.kafka.common.requests.ApiError;
  */
 public final class RecordKeeper {
     private static final int MOST_WITHDRAWN = 10;
+    private static final int MOST_MAJORS = 5;
 
     private final KeptRevisions known;
     private final KeptRevisions applied;
@@ -111,8 +114,22 @@ public final class RecordKeeper {
                         offset,
                         nowMs,
                         incarnations,
-                        withdrawn(record, part)))
+                        withdrawn(record, part),
+                        majors(record, part)))
                 .toList();
+    }
+
+    private static Map<Integer, String> majors(PluginRecord record, Change part) {
+        NavigableMap<Integer, String> all = new TreeMap<>();
+        record.of(part.value(Change.SUBJECT)).ifPresent(last -> all.putAll(last.majors()));
+        all.values().remove(part.value(Change.WITHDRAWN));
+        if (!part.value(Change.MAJOR).isEmpty()) {
+            all.put(Integer.valueOf(part.value(Change.MAJOR)), part.value(Change.DIGEST));
+        }
+        if (all.size() > MOST_MAJORS) {
+            all.pollFirstEntry();
+        }
+        return all;
     }
 
     /** A broker may have missed several undos. A version that is rolled out again is no longer withdrawn. */

@@ -18,6 +18,7 @@ import java.util.Set;
  * @param timeMs orders those with one offset
  * @param spared the incarnation of each node that ran but was skipped; it gets the change after its next start
  * @param withdrawn the digests of the versions that an undo has taken back, oldest first
+ * @param majors for a library, the digest of the last rollout of each major version; a plugin may still need an earlier one
  */
 public record Revision(
         String kind,
@@ -28,15 +29,17 @@ public record Revision(
         long offset,
         long timeMs,
         Map<Integer, String> spared,
-        List<String> withdrawn) {
+        List<String> withdrawn,
+        Map<Integer, String> majors) {
     static final Comparator<Revision> ORDER = Comparator.comparingLong(Revision::offset)
             .thenComparingLong(Revision::timeMs)
             .thenComparing(Revision::rollout)
             .thenComparing(Revision::subject);
 
-    /** Release 0.4 knows no withdrawn versions. */
+    /** Release 0.4 knows only the last version. */
     public Revision {
         withdrawn = Objects.requireNonNullElse(withdrawn, List.of());
+        majors = Objects.requireNonNullElse(majors, Map.of());
     }
 
     public boolean follows(Revision other) {
@@ -54,5 +57,14 @@ public record Revision(
 
     public LocalPlugins.Wanted wanted() {
         return new LocalPlugins.Wanted(subject, digest, withdrawn, rollout);
+    }
+
+    /** The library's other major versions, as the revisions by which a broker asks for their files. */
+    public List<Revision> spares() {
+        return majors.values().stream()
+                .filter(other -> !other.equals(digest))
+                .map(other ->
+                        new Revision(kind, subject, other, rollout, terms, offset, timeMs, spared, List.of(), Map.of()))
+                .toList();
     }
 }

@@ -110,4 +110,9 @@ final class FakePlugins implements LocalPlugins, RolloutKind {
                                 serving.getOrDefault(one.subject(), ""),
                                 "")));
     }
+
+    @Override
+    public void keepSpares(List<Change> libraries) {
+        // These plugins import nothing.
+    }
 }

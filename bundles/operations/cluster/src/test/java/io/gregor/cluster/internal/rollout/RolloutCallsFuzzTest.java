@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RolloutCallsFuzzTest {
     static Stream<Object> messages() {
         RolloutTerms terms = new RolloutTerms("jane", 30, 1, 2, Set.of(3), true, false, false);
-        Revision revision = new Revision("plugin", "masking", "d", "r", terms, 7, 8, Map.of(3, "i"), List.of("w"));
+        Revision revision =
+                new Revision("plugin", "masking", "d", "r", terms, 7, 8, Map.of(3, "i"), List.of("w"), Map.of(1, "m"));
         return Stream.of(
                 new PluginRecord(List.of(revision)),
                 new RolloutCall(

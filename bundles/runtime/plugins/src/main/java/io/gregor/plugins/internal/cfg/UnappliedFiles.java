@@ -41,16 +41,10 @@ public final class UnappliedFiles {
     /** Compares the files with the values of these plugins. */
     public void update(List<PluginBundle> plugins) {
         Map<String, PluginBundle> rows = new TreeMap<>();
-        Set<String> read = new TreeSet<>();
-        for (PluginBundle plugin : plugins) {
-            if (plugin.state() == State.BROKEN) {
-                read.addAll(starts.pids(plugin));
-            } else if (plugin.bundle() != null && plugin.state() != State.BEHIND && plugin.state() != State.LEAVING) {
-                CfgChoice choice = configurations.choice(plugin);
-                read.addAll(choice.pids());
-                add(rows, plugin, choice);
-            }
-        }
+        Set<String> read = pids(plugins);
+        plugins.stream()
+                .filter(UnappliedFiles::runs)
+                .forEach(plugin -> add(rows, plugin, configurations.choice(plugin)));
         configurations.folder().byPid().forEach((pid, content) -> {
             RefusedChangeException why = content.refusal();
             if (why != null) {
@@ -62,6 +56,33 @@ public final class UnappliedFiles {
         rows.keySet().removeIf(configurations::isOnTrial);
         rows.replaceAll(this::reported);
         byPid = rows;
+    }
+
+    /** Refuses a PID that none of these plugins reads. */
+    public void checkRead(String pid, List<PluginBundle> plugins) throws RefusedChangeException {
+        Set<String> read = pids(plugins);
+        if (!read.contains(pid)) {
+            throw new RefusedChangeException(
+                    "no plugin reads file=" + pid + CfgFile.ENDING,
+                    "roll it out together with its plugin" + nearest(pid, read));
+        }
+    }
+
+    private Set<String> pids(List<PluginBundle> plugins) {
+        Set<String> read = new TreeSet<>();
+        for (PluginBundle plugin : plugins) {
+            if (plugin.state() == State.BROKEN) {
+                read.addAll(starts.pids(plugin));
+            } else if (runs(plugin)) {
+                read.addAll(configurations.choice(plugin).pids());
+            }
+        }
+        return read;
+    }
+
+    private static boolean runs(PluginBundle plugin) {
+        return plugin.bundle() != null
+                && !Set.of(State.BROKEN, State.BEHIND, State.LEAVING).contains(plugin.state());
     }
 
     private void add(Map<String, PluginBundle> rows, PluginBundle plugin, CfgChoice choice) {
@@ -85,14 +106,17 @@ public final class UnappliedFiles {
     }
 
     private static String unmatched(String pid, Set<String> read) {
+        return "no deployed plugin has pid=" + pid + "; deploy its plugin" + nearest(pid, read)
+                + "; Gregor's own bundles and plugins take their settings from config:set";
+    }
+
+    private static String nearest(String pid, Set<String> read) {
         String nearest = read.stream()
                 .sorted(Comparator.comparing((String other) -> !other.endsWith("." + pid))
                         .thenComparingInt(other -> EditDistance.between(pid, other)))
                 .limit(MOST_NAMED)
                 .collect(Collectors.joining(","));
-        return "no deployed plugin has pid=" + pid + "; deploy its plugin"
-                + (nearest.isEmpty() ? "" : ", or name the file after one of pids=" + nearest)
-                + "; Gregor's own bundles and plugins take their settings from config:set";
+        return nearest.isEmpty() ? "" : ", or name the file after one of pids=" + nearest;
     }
 
     private PluginBundle row(String pid, State state, String reason) {

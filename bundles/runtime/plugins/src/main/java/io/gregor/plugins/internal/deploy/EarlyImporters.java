@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.wiring.BundleRevision;
 
 /**
  * Deploys a plugin again that was bound to a library whose successor already lay in {@code deploy/}. Files that come together
@@ -57,17 +56,9 @@ final class EarlyImporters {
             return importer != null
                     && copy != null
                     && Files.getLastModifiedTime(copy).to(TimeUnit.NANOSECONDS) > changedNs
-                    && wouldMove(importer, next);
+                    && Imports.wouldMove(importer, next);
         } catch (IOException uninstalled) {
             return false;
         }
-    }
-
-    private static boolean wouldMove(Bundle importer, Bundle next) {
-        return Imports.fromLibraries(importer, null)
-                .filter(wire -> !wire.getProvider().getBundle().equals(next)
-                        && wire.getProvider().getSymbolicName().equals(next.getSymbolicName()))
-                .anyMatch(wire -> next.adapt(BundleRevision.class).getDeclaredCapabilities(null).stream()
-                        .anyMatch(wire.getRequirement()::matches));
     }
 }

@@ -49,6 +49,7 @@ public final class Libraries {
     private FormerImports former = FormerImports.NONE;
     private boolean isStored = true;
     private List<Bundle> superseded = List.of();
+    private List<Path> offered = List.of();
 
     /** Holds until the first poll, so for all plugins of a start. */
     private boolean isStarting;
@@ -163,6 +164,16 @@ public final class Libraries {
         }
     }
 
+    /** Lets plugins import from these jars too what no live library has. */
+    public void offerSpares(List<Path> jars) {
+        offered = List.copyOf(jars);
+    }
+
+    /** The home's copies of the versions that plugins import from. */
+    public List<Path> copies() {
+        return copies.all();
+    }
+
     private List<Path> spareJars(PluginBundle importer) {
         Stream<Path> behind = plugins.get().stream()
                 .filter(one -> one.state() == State.BEHIND
@@ -170,7 +181,9 @@ public final class Libraries {
                         && !one.name().equals(importer.name()))
                 .map(PluginBundle::file)
                 .filter(file -> Files.isRegularFile(file) && !DeployFolder.isSource(file));
-        return Stream.concat(behind, copies.all().stream()).toList();
+        return Stream.of(behind, copies().stream(), offered.stream().filter(Files::exists))
+                .flatMap(some -> some)
+                .toList();
     }
 
     private void install(Path jar) {

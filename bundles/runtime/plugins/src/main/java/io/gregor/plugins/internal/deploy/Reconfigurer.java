@@ -17,6 +17,7 @@ import io.gregor.plugins.internal.switching.ReplacedPluginDrainer;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 
@@ -88,6 +90,11 @@ public final class Reconfigurer {
     /** The files that have no effect, for the plugin list. */
     public Collection<PluginBundle> shown() {
         return unapplied.shown();
+    }
+
+    /** Refuses a PID that neither a deployed plugin nor one of these reads. */
+    public void checkRead(String pid, List<PluginBundle> onTrial) throws RefusedChangeException {
+        unapplied.checkRead(pid, plugins(onTrial));
     }
 
     /** A version whose file is deleted is not listed, but serves until the next one is ready. */
@@ -186,7 +193,7 @@ public final class Reconfigurer {
     private PluginBundle apply(PluginVersions all, CfgValues values, Demand demand) throws RefusedChangeException {
         PluginBundle serving = Objects.requireNonNull(all.serving());
         if (isReplaceable(serving)) {
-            serving = replace(all, serving, values, demand);
+            serving = replace(all, serving, values, demand, deployment.libraries()::provideForCopy);
         } else {
             restart(serving, values, demand);
         }
@@ -210,16 +217,51 @@ public final class Reconfigurer {
                 .toList();
     }
 
+    /** The serving plugins that accept one of these installed libraries in place of their own, directly or through others. */
+    public List<PluginBundle> importers(List<Bundle> libraries) {
+        List<PluginBundle> serving = byName.values().stream()
+                .flatMap(all -> Stream.ofNullable(all.serving()))
+                .filter(one -> !one.isStock() && !one.isFileGone())
+                .toList();
+        List<Bundle> moving = serving.stream()
+                .map(Reconfigurer::bundle)
+                .filter(one -> libraries.stream().anyMatch(next -> Imports.wouldMove(one, next)))
+                .toList();
+        return serving.stream()
+                .filter(one -> moving.contains(bundle(one))
+                        || !Collections.disjoint(Imports.librariesOf(List.of(bundle(one))), moving))
+                .sorted(Comparator.comparingInt(
+                        one -> Imports.librariesOf(List.of(bundle(one))).size()))
+                .toList();
+    }
+
+    /** Replaces the {@link #importers} of these live libraries with copies that use them. One that fails keeps its own. */
+    public void moveTo(List<Bundle> libraries) {
+        for (PluginBundle serving : importers(libraries)) {
+            try {
+                replace(
+                        deployment.versionsOf(serving.name()),
+                        serving,
+                        configurations.given(serving),
+                        asGoodAs(serving),
+                        deployment.libraries()::provideFor);
+            } catch (RefusedChangeException why) {
+                parts.report().refused(serving, why, serving);
+            }
+        }
+    }
+
     /** Starts a plugin that is not {@link #isReplaceable} anew with these values, and stores nothing. It keeps its values if it refuses those. */
     public void restart(PluginBundle serving, CfgValues values) throws RefusedChangeException {
         restart(serving, values, asGoodAs(serving));
     }
 
-    private PluginBundle replace(PluginVersions all, PluginBundle serving, CfgValues values, Demand demand)
+    private PluginBundle replace(
+            PluginVersions all, PluginBundle serving, CfgValues values, Demand demand, Consumer<PluginBundle> resolver)
             throws RefusedChangeException {
         PluginBundle copy = installCopy(serving);
         try {
-            deployment.libraries().provideForCopy(copy);
+            resolver.accept(copy);
             starts.prescribe(copy, values);
             parts.bundleSwitch().stage(copy);
             check(copy, serving, demand);

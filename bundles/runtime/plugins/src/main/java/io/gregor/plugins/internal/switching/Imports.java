@@ -58,6 +58,15 @@ public final class Imports {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Whether this version of a library offers something that the importer has from another version. */
+    public static boolean wouldMove(Bundle importer, Bundle next) {
+        return fromLibraries(importer, null)
+                .filter(wire -> !wire.getProvider().getBundle().equals(next)
+                        && wire.getProvider().getSymbolicName().equals(next.getSymbolicName()))
+                .anyMatch(wire -> next.adapt(BundleRevision.class).getDeclaredCapabilities(null).stream()
+                        .anyMatch(wire.getRequirement()::matches));
+    }
+
     /** The plugins that these bundles import from, directly or through others, in the order of their installation. */
     public static Set<Bundle> librariesOf(Collection<Bundle> bundles) {
         Set<Bundle> found = new TreeSet<>();

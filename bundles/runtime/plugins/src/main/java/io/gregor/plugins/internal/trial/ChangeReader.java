@@ -65,6 +65,11 @@ record ChangeReader(Deployment deployment, RolloutUndo undo) {
                 library.delete();
             }
         }
+        if (typed.stream().allMatch(CfgFile::isName)) {
+            for (String word : typed) {
+                deployment.reconfigurer().checkRead(CfgFile.pid(Path.of(word)), List.of());
+            }
+        }
         return Change.of(typed.stream()
                 .map(word -> Objects.requireNonNull(parts.get(word)))
                 .toList());
@@ -179,7 +184,7 @@ record ChangeReader(Deployment deployment, RolloutUndo undo) {
     /** Packs this content under the name of a jar, a folder or a source file. */
     Change jar(Path jar, Path content) throws RefusedChangeException, IOException {
         if (!Files.isRegularFile(jar) && !Files.isDirectory(jar)) {
-            throw new RefusedChangeException("no jar: file=" + jar, "give its path on the machine of this node");
+            throw new RefusedChangeException("no file: file=" + jar, "give its path on the machine of this node");
         }
         PluginContent.checkSize(content);
         ShippedJars shipped = deployment.parts().shipped();

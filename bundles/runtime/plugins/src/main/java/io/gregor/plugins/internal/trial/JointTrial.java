@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.plugins.internal.cfg.CfgValues;
 import io.gregor.plugins.internal.cfg.PluginConfigurations;
@@ -21,14 +22,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Tries the files of one rollout together, on all connections of this node. Each new jar starts beside its serving version,
- * with the libraries and values that come with it. A plugin that only gets new values starts as a copy of itself, or if no copy
+ * with the libraries and values that come with it. A plugin that only gets new values or libraries starts as a copy of itself, or if no copy
  * can run, anew. Owned by the deployer thread; any thread reads {@link #begun}, {@link #fault} and {@link #uses}.
  */
 final class JointTrial {
@@ -63,13 +64,15 @@ final class JointTrial {
 
     /** The other serving plugins that get new values. */
     List<PluginBundle> readers() {
-        Set<String> changing = Stream.concat(
-                        jars().stream(), files.all().stream().filter(ReceivedFile::isRemoval))
-                .map(ReceivedFile::subject)
-                .collect(Collectors.toSet());
         return deployment.reconfigurer().readers(files.newCfgs().keySet()).stream()
-                .filter(one -> !changing.contains(one.name()))
+                .filter(this::stays)
                 .toList();
+    }
+
+    /** Whether these files neither replace nor remove a plugin. */
+    private boolean stays(PluginBundle serving) {
+        return Stream.concat(jars().stream(), files.all().stream().filter(ReceivedFile::isRemoval))
+                .noneMatch(one -> one.subject().equals(serving.name()));
     }
 
     /** Installs all bundles before it starts any, since they may need each other. If it throws, the caller calls {@link #end}. */
@@ -83,20 +86,26 @@ final class JointTrial {
                 all.add(trials.install(
                         jar.content(), intake.takeComplete(jar.content()), limits, TrialRules.OF_ROLLOUT, who));
             }
-            for (PluginBundle reader : readers) {
+            List<PluginBundle> importers = importers();
+            deployment
+                    .libraries()
+                    .supersede(Stream.concat(files.superseded().stream(), importers.stream())
+                            .toList());
+            for (PluginBundle importer : importers) {
+                deployment.parts().report().beginRollout(files.rollout(), importer.name());
+                installCopy(importer, limits, who);
+            }
+            for (PluginBundle reader :
+                    readers.stream().filter(one -> !importers.contains(one)).toList()) {
                 if (Reconfigurer.isReplaceable(reader)) {
-                    Path jar = BundleFiles.jar(reader.bundle())
-                            .orElseThrow(() -> new IOException("the jar of plugin=" + reader + " is gone"));
-                    Trial copy = trials.install(
-                            reader.file(), intake.copyOfInstalled(jar), limits, TrialRules.OF_ROLLOUT, who);
-                    all.add(copy);
-                    copies.add(copy);
+                    deployment.libraries().provideForCopy(installCopy(reader, limits, who));
                 } else {
                     CfgValues before = configurations.given(reader);
                     deployment.reconfigurer().restart(reader, configurations.triedValues(reader));
                     restarted.put(reader, before);
                 }
             }
+            checkRead();
             startAll();
         } catch (RefusedChangeException | IOException | RuntimeException fault) {
             all.stream()
@@ -108,6 +117,27 @@ final class JointTrial {
         } finally {
             deployment.libraries().supersede(List.of());
         }
+    }
+
+    /** The other serving plugins that move to the libraries on trial, as they would on a broker that joins. */
+    private List<PluginBundle> importers() {
+        List<Bundle> installed = all.stream()
+                .flatMap(one -> Stream.ofNullable(one.plugin().bundle()))
+                .toList();
+        return deployment.reconfigurer().importers(installed).stream()
+                .filter(this::stays)
+                .toList();
+    }
+
+    private PluginBundle installCopy(PluginBundle serving, Plugins.Terms limits, String who)
+            throws RefusedChangeException, IOException {
+        Path jar = BundleFiles.jar(serving.bundle())
+                .orElseThrow(() -> new IOException("the jar of plugin=" + serving + " is gone"));
+        Trial copy = trials.install(
+                serving.file(), deployment.parts().intake().copyOfInstalled(jar), limits, TrialRules.OF_ROLLOUT, who);
+        all.add(copy);
+        copies.add(copy);
+        return copy.plugin();
     }
 
     private Map<String, Optional<Map<String, String>>> values() throws RefusedChangeException, IOException {
@@ -122,13 +152,26 @@ final class JointTrial {
         return byPid;
     }
 
+    /** A misnamed file would leave a new plugin with its defaults. An undo brings back whatever there was. */
+    private void checkRead() throws RefusedChangeException {
+        for (Map.Entry<String, ReceivedFile> cfg : files.newCfgs().entrySet()) {
+            if (!jars().isEmpty()
+                    && !cfg.getValue().isRemoval()
+                    && cfg.getValue()
+                            .change()
+                            .value(EntryContext.UNDONE_ROLLOUT)
+                            .isEmpty()) {
+                deployment
+                        .reconfigurer()
+                        .checkRead(cfg.getKey(), all.stream().map(Trial::plugin).toList());
+            }
+        }
+    }
+
     private void startAll() throws RefusedChangeException {
         for (Trial trial : all) {
             if (configurations.isOnTrial(trial.plugin())) {
                 deployment.parts().starts().prescribe(trial.plugin(), configurations.triedValues(trial.plugin()));
-            }
-            if (copies.contains(trial)) {
-                deployment.libraries().provideForCopy(trial.plugin());
             }
             if (!trials.has(trials.start(trial))) {
                 throw new IllegalArgumentException(fault());

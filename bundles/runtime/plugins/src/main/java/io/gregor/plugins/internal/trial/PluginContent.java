@@ -47,6 +47,9 @@ final class PluginContent {
         String name = taken.manifest().symbolicName();
         Map<String, String> content = new HashMap<>(Map.of(
                 FILE, DeployFolder.copyName(original), Change.SUBJECT, name, Change.DIGEST, PluginFiles.digest(copy)));
+        if (!taken.manifest().exports().isEmpty()) {
+            content.put(Change.MAJOR, String.valueOf(taken.manifest().version().getMajor()));
+        }
         for (Path file : PluginFiles.files(copy)) {
             content.put(
                     file.equals(copy) ? JAR : "/" + copy.relativize(file),

@@ -110,8 +110,7 @@ public final class PluginRollouts implements RolloutKind {
                     + (isUnread ? "; no plugin that serves here reads them" : "")
                     + (stranded.isEmpty()
                             ? ""
-                            : "; warning: plugins=" + String.join(",", stranded)
-                                    + " keep the previous library, which a broker that joins does not get, so roll out their next versions too");
+                            : "; plugins=" + String.join(",", stranded) + " keep the previous version");
         }
 
         @Override

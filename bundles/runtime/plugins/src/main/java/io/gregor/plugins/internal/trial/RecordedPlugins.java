@@ -9,6 +9,7 @@ import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.shared.properties.DeployFolder;
+import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,9 +20,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.osgi.framework.Bundle;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Gives, takes and compares the files that the cluster's record names. Shared: any thread; the work runs on the deployer thread. */
 final class RecordedPlugins implements LocalPlugins {
+    private static final Logger LOGGER = LoggerFactory.getLogger(RolledOutPlugins.class);
+
     private final Deployment deployment;
     private final ChangeReader reader;
     private final RolloutUndo history;
@@ -59,6 +66,11 @@ final class RecordedPlugins implements LocalPlugins {
             for (PluginBundle version : deployment.writer().versions(subject)) {
                 if (standings.digest(version).equals(digest)) {
                     return Optional.of(reader.jar(version.file(), deployment.contentOf(version)));
+                }
+            }
+            for (Path retained : deployment.libraries().copies()) {
+                if (PluginFiles.digest(retained).equals(digest)) {
+                    return Optional.of(reader.jar(retained, retained));
                 }
             }
             return Optional.empty();
@@ -108,7 +120,7 @@ final class RecordedPlugins implements LocalPlugins {
         });
     }
 
-    /** As in the trial, an unchanged plugin starts again if its rollout has a new library. */
+    /** As in the trial, a plugin starts again if its rollout has a new library, or if it imports one that suits it. */
     private void deploy(List<ReceivedFile> jars) throws RefusedChangeException, IOException {
         Set<String> withLibrary = jars.stream()
                 .filter(one -> one.isLibrary() && one.isNew())
@@ -120,6 +132,34 @@ final class RecordedPlugins implements LocalPlugins {
                 deployment.writer().deploy(jar.subject(), jar.content());
             }
         }
+        List<Bundle> libraries = jars.stream()
+                .filter(one -> one.isLibrary() && one.isNew())
+                .flatMap(one -> Stream.ofNullable(deployment.serving(one.subject())))
+                .flatMap(one -> Stream.ofNullable(one.bundle()))
+                .toList();
+        deployment.reconfigurer().moveTo(libraries);
+    }
+
+    @Override
+    public void keepSpares(List<Change> libraries) {
+        deployer.call(() -> {
+            List<Path> spares = new ArrayList<>();
+            for (Change library : libraries) {
+                try (ReceivedFiles files = ReceivedFiles.of(library, copies, deployment)) {
+                    ReceivedFile one = files.all().get(0);
+                    String digest = history.replaced()
+                            .add(one.subject(), String.valueOf(one.content().getFileName()), one.content());
+                    history.replaced().find(one.subject(), digest).ifPresent(spares::add);
+                } catch (RefusedChangeException why) {
+                    LOGGER.warn(
+                            "an earlier version of a library is refused: library={} reason={}",
+                            library.title(),
+                            why.line());
+                }
+            }
+            deployment.libraries().offerSpares(spares);
+            return spares;
+        });
     }
 
     @Override

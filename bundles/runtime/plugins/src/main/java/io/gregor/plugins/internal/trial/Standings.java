@@ -22,7 +22,8 @@ import org.osgi.framework.Bundle;
 
 /** Compares what serves with what a rollout has brought to this node. Owned by the deployer thread. */
 final class Standings {
-    private static final String BY_HAND = "somebody has changed it in deploy/";
+    private static final String BY_HAND =
+            "somebody has changed it in deploy/; plugin:rollout gives all brokers the same again";
 
     /** In the place of the identity of a jar that has come with some release. */
     private static final String SHIPPED = "shipped";
@@ -93,9 +94,7 @@ final class Standings {
                     ? new Standing(Kind.FAILED, version, serving.reason())
                     : new Standing(Kind.SAME, version, "");
         }
-        if (serving != null
-                && deployment.hasReturned(serving)
-                && (isRemoved || wanted.withdrawn().contains(digest(serving)))) {
+        if (serving != null && deployment.hasReturned(serving)) {
             return new Standing(Kind.RESTORED, version, "deploy/ has a version again that was taken away");
         }
         return failure(wanted, serving)

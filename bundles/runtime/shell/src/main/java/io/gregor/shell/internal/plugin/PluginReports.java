@@ -53,6 +53,7 @@ public final class PluginReports implements PeerOperation {
     }
 
     /** Yields {@link Plugins#digests}, or nothing if they are not known within the limit. It never fails. */
+    @SuppressWarnings("ReferenceEquality") // whether this call has put its own future there
     public CompletableFuture<Optional<Map<String, String>>> digests(long limitMs) {
         Plugins deployer = plugins;
         if (deployer == null) {
