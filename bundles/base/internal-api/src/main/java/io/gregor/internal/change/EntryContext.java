@@ -15,6 +15,18 @@ import java.util.Map;
 public record EntryContext(long undoes, long undoneBy, long offset, Map<String, String> notes) {
     public static final EntryContext NONE = new EntryContext(-1, -1, -1, Map.of());
 
+    /** The id of the command that has made the entry. All its entries share it, on any node. */
+    public static final String ACTION = "action";
+
+    /** What the entry is about, such as {@code quota}. */
+    public static final String KIND = "kind";
+
+    /** The topics that a user must be allowed to describe to see the entry, with commas. */
+    public static final String TOPICS = "topics";
+
+    /** Marks a change by a Kafka client that a {@code change:undo} without an id passes over. */
+    public static final String BY_CLIENT = "byClient";
+
     /** What a plugin's command has done, in its own words. */
     public static final String SUMMARY = "summary";
 
