@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,5 +90,6 @@ class StateFileOfPluginsIT {
         headers.putValue("Bundle-Version", version);
         headers.putValue("Export-Package", "text;version=" + version);
         new JarOutputStream(Files.newOutputStream(folder.resolve("text.jar")), manifest).close();
+        Folders.protect(folder);
     }
 }
