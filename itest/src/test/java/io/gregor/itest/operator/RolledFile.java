@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gregor.itest.operator.plugin.Quoter;
 import io.gregor.itest.operator.text.Text;
 import io.gregor.itest.plugins.PluginJar;
+import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -42,6 +43,7 @@ record RolledFile(Part part, int version, int serial) {
                             Files.writeString(
                                     folder.resolve(HANDLER_NAME + ".cfg"), "word" + version + "=" + word(), UTF_8);
                     };
+            Folders.protect(directory.resolve("rollouts"));
             return Files.setAttribute(file, "unix:mode", 0600);
         } catch (IOException fault) {
             throw new UncheckedIOException(fault);
