@@ -89,7 +89,7 @@ final class FileArrivals {
     void found(Path file) {
         Optional<Path> lastGood = parts.intake().earlierVersion(file);
         if (lastGood.isPresent()) {
-            check(file, lastGood.get(), (source, digest, changedNs) -> order.ofEarlier(source, changedNs));
+            check(file, lastGood.get(), order::ofEarlier);
             sources.add(file);
         } else if (DeployFolder.isSource(file)
                 && parts.intake().sources().lastGood(file).isEmpty()) {

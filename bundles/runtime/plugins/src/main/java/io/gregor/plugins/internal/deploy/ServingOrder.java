@@ -86,9 +86,9 @@ final class ServingOrder {
         return put(file, new Arrival(digest, of(file).map(Arrival::order).orElse(BEHIND_ALL)));
     }
 
-    /** Returns the order of a source file's last good version, which stands in for what the file holds now. */
-    long ofEarlier(Path source, long changedNs) {
-        return of(source).map(Arrival::order).orElse(changedNs);
+    /** Returns the order of a source file's last good version. What the file holds now is never behind it. */
+    long ofEarlier(Path source, String digest, long changedNs) {
+        return of(source).map(Arrival::order).orElseGet(() -> arrived(source, digest, changedNs));
     }
 
     /**

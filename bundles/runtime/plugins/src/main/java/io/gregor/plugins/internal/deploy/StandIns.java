@@ -58,7 +58,7 @@ final class StandIns {
 
     /** What holds this version: its copy, the bundle of its source file, or its file. */
     Path contentOf(PluginBundle version) {
-        return version.isOverwritten() && has(version)
+        return version.isOverwritten() && has(version) && !DeployFolder.isSource(version.file())
                 ? copies.of(nameOf(version))
                 : parts.intake().sources().contentOf(version.file(), version.version());
     }

@@ -127,4 +127,15 @@ class ServingOrderTest {
     private String serving() {
         return node.deployment.serving("a").version();
     }
+
+    @Test
+    void aSourceThatIsBuiltAgainForANewReleaseIsNotBehindItsLastBundle() {
+        ServingOrder order = new ServingOrder(home.resolve("of-an-upgrade.json"));
+        Path source = deploy.resolve("Hello.java");
+
+        long ofBundle = order.ofEarlier(source, "same", 200);
+
+        assertThat(order.found(source, "same", 100)).isEqualTo(ofBundle);
+        assertThat(order.found(source, "edited", 100)).isGreaterThan(ofBundle);
+    }
 }
