@@ -125,6 +125,15 @@ class JoiningBrokersIT {
 
         second.assertFirstOn(cluster, 3);
         second.awaitOn(cluster, List.of(3));
+
+        Path values = second.folder().resolve("Checked.cfg");
+        String before = Files.readString(values);
+        Files.writeString(values, "key2=later\n");
+        run("plugin:rollout " + values + CheckedVersion.BRIEFLY);
+        cluster.stop(3);
+        Files.writeString(deploy.resolve("Checked.cfg"), before);
+        cluster.restart(3);
+        assertThat(Requests.hearFirst(cluster.spec(3).port())).endsWith("later");
     }
 
     private static void copy(Path from, Path to) throws IOException {

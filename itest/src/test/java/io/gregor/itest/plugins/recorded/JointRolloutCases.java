@@ -8,6 +8,7 @@ import io.gregor.itest.shipped.Operator;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,11 @@ public class JointRolloutCases {
                         id -> assertThat(Requests.hear(cluster.spec(id).port())).contains("patched"));
 
         operator.run("change:undo");
+        first.awaitOn(cluster, Cluster.BROKERS);
+
+        operator.run("plugin:rollout " + first.writeLibrary(1, "patched") + CheckedVersion.BRIEFLY);
+        Files.writeString(first.folder().resolve("Checked.cfg"), "other=value\n", StandardOpenOption.APPEND);
+        operator.run(first.rollout());
         first.awaitOn(cluster, Cluster.BROKERS);
 
         Path misnamed =

@@ -62,7 +62,7 @@ public final class Requests {
     }
 
     /** Calls the handler once, on the first connection whose ApiVersions a starting broker has answered. */
-    static String hearFirst(int port) {
+    public static String hearFirst(int port) {
         try (RawClient client = greeted(port)) {
             return hear(client);
         } catch (IOException fault) {

@@ -6,6 +6,7 @@ import io.gregor.plugins.internal.jar.JarIntake;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import io.gregor.shared.properties.DeployFolder;
+import io.gregor.shared.text.Fingerprint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,6 +108,15 @@ public final class PluginConfigurations {
     public CfgChoice choice(PluginBundle plugin) {
         return CfgChoice.of(
                 recipients(plugin), folder.byPid(), lastGood.of(plugin.name()).values(), isSigned.getAsBoolean());
+    }
+
+    /** By file, a secret text that differs if its values do. */
+    public Map<Path, String> fingerprints() {
+        return folder.byPid().entrySet().stream()
+                .collect(Collectors.toMap(
+                        one -> folder.file(one.getKey()),
+                        one -> Fingerprint.of(
+                                one.getKey() + new TreeMap<>(one.getValue().values()))));
     }
 
     /** Reads a {@code .cfg} file that the node itself has written or renamed, without waiting for it to come to rest. */

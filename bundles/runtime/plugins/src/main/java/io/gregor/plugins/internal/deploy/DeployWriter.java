@@ -85,6 +85,11 @@ public final class DeployWriter {
         deployment.reconcileWithUnresolved(all);
     }
 
+    /** Refuses a plugin on trial whose classes that the configuration names do not work, and so could not be kept. */
+    public void checkClasses(PluginBundle onTrial) throws RefusedChangeException {
+        selector.prepareClasses(deployment.versionsOf(onTrial.name()), onTrial).undo();
+    }
+
     /** Lets a copy of the serving version, which was on trial with new values, take that version's place. */
     public void keepCopy(PluginBundle onTrial) throws RefusedChangeException {
         PluginVersions all = deployment.versionsOf(onTrial.name());

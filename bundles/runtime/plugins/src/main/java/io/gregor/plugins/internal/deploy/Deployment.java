@@ -192,9 +192,9 @@ public final class Deployment {
         return standIns.contentOf(version);
     }
 
-    /** Whether the node's start has found this version again after it was gone. */
-    public boolean hasReturned(PluginBundle version) {
-        return order.hasReturned(version.file());
+    /** Whether the node's start has found in this file a content that was gone. */
+    public boolean hasReturned(Path file) {
+        return order.hasReturned(file);
     }
 
     /** The serving version of a name; null if there is none. */
@@ -266,6 +266,7 @@ public final class Deployment {
         arrivals.start();
         byName.values().forEach(selector::poll);
         order.tidy(directory);
+        order.configured(directory, parts.starts().configurations().fingerprints(), true);
         byName.values().forEach(all -> FileTimes.align(all, parts.intake().sources()));
     }
 
@@ -304,6 +305,7 @@ public final class Deployment {
         if (isStarted) {
             libraries.poll();
             standIns.store(byName.values());
+            order.configured(directory, parts.starts().configurations().fingerprints(), false);
         }
         removals.poll();
         long nextMs = isSoon ? SOON_MS : isLater ? LATER_MS : ReplacedPluginDrainer.NEVER;

@@ -27,8 +27,6 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
-import org.osgi.framework.ServiceRegistration;
-import org.osgi.framework.hooks.resolver.ResolverHookFactory;
 import org.osgi.framework.wiring.FrameworkWiring;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +44,7 @@ public final class Libraries {
     private final RetainedJars copies;
     private final Supplier<List<PluginBundle>> plugins;
     private final Path importsFile;
+    private final DeployersHook hook;
     private FormerImports former = FormerImports.NONE;
     private boolean isStored = true;
     private List<Bundle> superseded = List.of();
@@ -59,6 +58,7 @@ public final class Libraries {
         this.parts = parts;
         this.copies = new RetainedJars(deploy.resolveSibling(DeployFolder.RETAINED_LIBRARIES));
         this.plugins = plugins;
+        this.hook = new DeployersHook(context);
         this.importsFile =
                 deploy.resolveSibling(DeployFolder.RETAINED_LIBRARIES).resolveSibling("imports");
         try {
@@ -150,8 +150,7 @@ public final class Libraries {
     }
 
     private boolean resolveWith(FormerImports imports, Bundle bundle) {
-        ServiceRegistration<?> hook =
-                context.registerService(ResolverHookFactory.class, new LiveLibrariesFirst(outgoing(), imports), null);
+        hook.use(new LiveLibrariesFirst(outgoing(), imports));
         try {
             boolean isResolved = wiring().resolveBundles(List.of(bundle));
             Set<Bundle> seen = new HashSet<>();
@@ -160,7 +159,7 @@ public final class Libraries {
             }
             return isResolved;
         } finally {
-            hook.unregister();
+            hook.end();
         }
     }
 

@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.hooks.resolver.ResolverHook;
-import org.osgi.framework.hooks.resolver.ResolverHookFactory;
 import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
@@ -15,12 +14,7 @@ import org.osgi.framework.wiring.BundleRevision;
  * Lets a plugin import from a retained library only what it must have and gets nowhere else. The framework would prefer the
  * highest version, also after a rollback. What a plugin has imported before comes first. Immutable.
  */
-record LiveLibrariesFirst(List<Bundle> retained, FormerImports former) implements ResolverHookFactory, ResolverHook {
-    @Override
-    public ResolverHook begin(Collection<BundleRevision> triggers) {
-        return this;
-    }
-
+record LiveLibrariesFirst(List<Bundle> retained, FormerImports former) implements ResolverHook {
     @Override
     public void filterMatches(BundleRequirement need, Collection<BundleCapability> offers) {
         if (former.narrow(need, offers, retained)) {

@@ -1,5 +1,7 @@
 package io.gregor.plugins.internal.deploy;
 
+import io.gregor.plugins.internal.cfg.CfgFile;
+import io.gregor.shared.disk.SmallFiles;
 import io.gregor.shared.payload.JsonPayload;
 import io.gregor.shared.properties.DeployFolder;
 import io.gregor.shared.properties.PluginFiles;
@@ -124,6 +126,20 @@ final class ServingOrder {
                                 Math.max(floor, of(file).map(Arrival::order).orElse(floor)) + 1)));
     }
 
+    /** Notes the values of the {@code .cfg} files, so that a start can tell a restored file from a new one. */
+    void configured(Path deploy, Map<Path, String> fingerprints, boolean isStart) {
+        List.copyOf(byFile.keySet()).stream()
+                .filter(CfgFile::isName)
+                .map(deploy::resolve)
+                .filter(file -> !fingerprints.containsKey(file) && Files.notExists(file))
+                .forEach(this::deleted);
+        fingerprints.forEach((file, digest) -> {
+            if (of(file).filter(one -> one.digest().equals(digest)).isEmpty()) {
+                var unused = isStart ? found(file, digest, BEHIND_ALL) : arrived(file, digest, BEHIND_ALL);
+            }
+        });
+    }
+
     /** Whether this start has found in the file a version that was gone. */
     boolean hasReturned(Path file) {
         return returned.contains(file);
@@ -158,7 +174,7 @@ final class ServingOrder {
     private void store() {
         gone.removeAll(gone.stream().limit(Math.max(0, gone.size() - MOST_GONE)).collect(Collectors.toSet()));
         try {
-            JsonPayload.store(record, new Stored(byFile, List.copyOf(gone)));
+            SmallFiles.replacePrivate(record, JsonPayload.write(new Stored(byFile, List.copyOf(gone))));
         } catch (IOException fault) {
             LOGGER.error(
                     "another version of a plugin may serve after a restart: file={} reason={}; check the disk of the home",

@@ -105,6 +105,8 @@ final class JointTrial {
                     restarted.put(reader, before);
                 }
             }
+            // A look at a bundle's components would resolve it too, but with the highest version of each library.
+            all.forEach(one -> deployment.libraries().provideFor(one.plugin()));
             checkRead();
             startAll();
         } catch (RefusedChangeException | IOException | RuntimeException fault) {
@@ -176,6 +178,7 @@ final class JointTrial {
             if (!trials.has(trials.start(trial))) {
                 throw new IllegalArgumentException(fault());
             }
+            deployment.writer().checkClasses(trial.plugin());
         }
     }
 

@@ -24,6 +24,7 @@ import org.osgi.framework.Bundle;
 final class Standings {
     private static final String BY_HAND =
             "somebody has changed it in deploy/; plugin:rollout gives all brokers the same again";
+    private static final String RETURNED = "deploy/ has a version again that was taken away";
 
     /** In the place of the identity of a jar that has come with some release. */
     private static final String SHIPPED = "shipped";
@@ -66,12 +67,15 @@ final class Standings {
 
     private Standing ofCfg(LocalPlugins.Wanted wanted) throws IOException {
         Path file = deployment.writer().file(wanted.subject());
+        Standing other = deployment.hasReturned(file) && Files.exists(file)
+                ? new Standing(Kind.RESTORED, "", RETURNED)
+                : new Standing(Kind.CHANGED, "", BY_HAND);
         if (wanted.digest().equals(RolloutKind.REMOVAL)) {
-            return Files.exists(file) ? new Standing(Kind.CHANGED, "", BY_HAND) : new Standing(Kind.SAME, "", "");
+            return Files.exists(file) ? other : new Standing(Kind.SAME, "", "");
         }
         Optional<Path> sent = rolledOut.find(wanted.subject(), wanted.digest());
         if (sent.isEmpty() || !SaltedCfg.read(sent.get()).isIn(file)) {
-            return new Standing(Kind.CHANGED, "", BY_HAND);
+            return other;
         }
         return deployment.reconfigurer().shown().stream()
                 .filter(row -> row.file().equals(file) && row.state() == State.BROKEN)
@@ -94,8 +98,8 @@ final class Standings {
                     ? new Standing(Kind.FAILED, version, serving.reason())
                     : new Standing(Kind.SAME, version, "");
         }
-        if (serving != null && deployment.hasReturned(serving)) {
-            return new Standing(Kind.RESTORED, version, "deploy/ has a version again that was taken away");
+        if (serving != null && deployment.hasReturned(serving.file())) {
+            return new Standing(Kind.RESTORED, version, RETURNED);
         }
         return failure(wanted, serving)
                 .map(reason -> new Standing(Kind.FAILED, version, reason))
