@@ -77,6 +77,12 @@ class ClassesAreFoundInPluginsIT {
             assertQuotaCallbackDecides(node);
             assertThat(preferredReplica(node, "counted")).isEqualTo(7);
 
+            Path lacking =
+                    ExtensionJars.of("classes", "2.0.0", ShortNamesPolicy.class).writeTo(home.resolve("classes-2.jar"));
+            assertThat(node.shell("plugin:rollout " + lacking + " --allow-idle --for 1s")
+                            .output())
+                    .contains("rolled back: ", "it lacks a class that the configuration names");
+
             Files.delete(jar);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ExtensionJars.described(node, "open-1"))
                     .isEqualTo("TopicAuthorizationException"));
