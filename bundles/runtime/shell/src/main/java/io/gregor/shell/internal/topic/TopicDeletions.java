@@ -2,6 +2,7 @@ package io.gregor.shell.internal.topic;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.topics.StateTopics;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
@@ -15,7 +16,11 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.StatusException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -27,6 +32,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.server.config.ServerConfigs;
+import org.apache.kafka.server.config.ServerLogConfigs;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -97,8 +103,22 @@ public final class TopicDeletions implements EditKind {
         }
         String unless = needsYes ? " only with --yes" : "";
         String outcome = isDryRun ? " would be deleted" + (needsForce ? " only with --force" : unless) : " deleted";
-        return editor.make(caller, () -> new Edit(topic, use, content, what + outcome), isDryRun)
+        List<String> warnings =
+                Stream.concat(use.objections.stream(), lostRules(name).stream()).toList();
+        return editor.make(caller, () -> new Edit(topic, use, warnings, content, what + outcome), isDryRun)
                 .result();
+    }
+
+    /** Whoever deletes a topic to empty it expects its masks to stay. */
+    private Optional<String> lostRules(String topic) {
+        Set<String> filters = new TreeSet<>(PluginTopicConfigs.filterNames(
+                PluginTopicConfigs.of(brokers.image(), topic).keySet()));
+        String next = node.values().getBoolean(ServerLogConfigs.AUTO_CREATE_TOPICS_ENABLE_CONFIG)
+                ? "a producer that still runs creates it again without them, so stop the producers until the rules are set again"
+                : "a new topic of this name has none of them";
+        return Optional.of("its masks, contract and other rules go with it (filters=" + String.join(",", filters)
+                        + "); " + next)
+                .filter(line -> !filters.isEmpty());
     }
 
     /** No option overrides these. */
@@ -118,7 +138,8 @@ public final class TopicDeletions implements EditKind {
         return new IllegalArgumentException("topic=" + topic + " is not deleted: " + reason);
     }
 
-    private record Edit(TopicImage topic, TopicUse use, String content, String message) implements ClusterEdit {
+    private record Edit(TopicImage topic, TopicUse use, List<String> warnings, String content, String message)
+            implements ClusterEdit {
         @Override
         public Subjects subjects() {
             return new Subjects(
@@ -155,13 +176,13 @@ public final class TopicDeletions implements EditKind {
         @Override
         public Details result(long number, boolean isDryRun) {
             Details result = Details.message(message);
-            use.objections.forEach(objection -> result.print("warning: " + objection));
+            warnings.forEach(line -> result.print("warning: " + line));
             return result.with("topic", topic.name())
                     .with("partitions", topic.partitions().size())
                     .with("records", use.records)
                     .with("sizeBytes", use.sizeBytes)
                     .with("groups", use.groups)
-                    .with("warnings", List.copyOf(use.objections))
+                    .with("warnings", warnings)
                     .with("dryRun", isDryRun)
                     .with("change", number == Subjects.NONE ? null : number);
         }
