@@ -34,25 +34,36 @@ final class PluginParts {
     private final List<ShippedPlugin> shipped;
     private final List<Part> parts = new ArrayList<>();
 
-    /** A section, and the symbolic name of its plugin. Immutable. */
-    record Part(String plugin, String name, boolean isOfTopics, StateSection section) {
+    /**
+     * A section, and the symbolic name of its plugin. Immutable.
+     *
+     * @param later the sections of a topic that are applied after this one. They may need it, as a mask needs a contract's schema
+     */
+    record Part(String plugin, String name, boolean isOfTopics, StateSection section, List<Part> later) {
         Map<String, Object> export(String topic) {
             return ask(plugin, () -> section.export(topic));
         }
 
         /** Adds the steps for the section below {@code parent}, which is a topic or the whole file. */
         void compare(String topic, FileValue parent, Plan plan, UnaryOperator<Step> adjust) {
+            for (StateStep command : commands(topic, parent, plan)) {
+                boolean waits = command.isRemoval()
+                        && later.stream().anyMatch(other -> !other.commands(topic, parent, plan)
+                                .isEmpty());
+                Stage stage = waits ? Stage.REMOVALS : command.isRemoval() ? Stage.RULE_REMOVALS : Stage.RULES;
+                plan.add(adjust.apply(new Step(stage, command, parent.child(name))
+                        .tentativeIf(waits || plan.has(Stage.PLUGINS, Stage.SETTINGS))));
+            }
+        }
+
+        private List<StateStep> commands(String topic, FileValue parent, Plan plan) {
             Optional<StateValue> wanted = parent.get(name);
             // The way back to a file from before the plugin also takes the plugin's rules away.
             if (wanted.isEmpty()
                     && !(plan.prunes() && (isOfTopics || plan.leaving().contains(plugin)))) {
-                return;
+                return List.of();
             }
-            for (StateStep command : ask(plugin, () -> section.compare(topic, wanted, plan.prunes()))) {
-                Stage stage = command.isRemoval() ? Stage.RULE_REMOVALS : Stage.RULES;
-                plan.add(adjust.apply(new Step(stage, command, parent.child(name))
-                        .tentativeIf(plan.has(Stage.PLUGINS, Stage.SETTINGS))));
-            }
+            return ask(plugin, () -> section.compare(topic, wanted, plan.prunes()));
         }
     }
 
@@ -61,7 +72,7 @@ final class PluginParts {
         this.providers = providers;
         this.shipped = shipped;
         providers.forEach((provider, plugin) -> parts.addAll(ask(plugin, () -> provider.sections().stream()
-                .map(section -> new Part(plugin, section.name(), section.isOfTopics(), section))
+                .map(section -> new Part(plugin, section.name(), section.isOfTopics(), section, List.of()))
                 .toList())));
         parts.sort(Comparator.comparing(Part::name).thenComparing(Part::plugin));
     }
@@ -84,8 +95,16 @@ final class PluginParts {
     /** Returns the sections below topics, or those at the top of the file. Each name counts once, and none of {@code taken}. */
     List<Part> sections(boolean isOfTopics, Collection<String> taken) {
         Set<String> names = new HashSet<>(taken);
-        return parts.stream()
+        List<Part> all = parts.stream()
                 .filter(part -> part.isOfTopics() == isOfTopics && names.add(part.name()))
+                .toList();
+        return all.stream()
+                .map(part -> new Part(
+                        part.plugin(),
+                        part.name(),
+                        isOfTopics,
+                        part.section(),
+                        isOfTopics ? all.subList(all.indexOf(part) + 1, all.size()) : List.of()))
                 .toList();
     }
 
