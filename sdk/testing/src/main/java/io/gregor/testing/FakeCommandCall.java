@@ -31,6 +31,7 @@ public final class FakeCommandCall implements CommandCall {
     private final List<String> words;
     private final Set<List<?>> rights = new HashSet<>();
     private final List<String> progress = new CopyOnWriteArrayList<>();
+    private final List<String> losses = new CopyOnWriteArrayList<>();
     private final Map<String, @Nullable String> changed = new TreeMap<>();
     private final Map<String, Map<String, String>> stored = new HashMap<>();
     private Path directory = Path.of("");
@@ -82,6 +83,16 @@ public final class FakeCommandCall implements CommandCall {
     @Override
     public void progress(String line) {
         progress.add(line);
+    }
+
+    /** What the command has said that it destroys. */
+    public List<String> losses() {
+        return List.copyOf(losses);
+    }
+
+    @Override
+    public void warnOfLoss(String line) {
+        losses.add(line);
     }
 
     @Override

@@ -83,6 +83,28 @@ public interface CommandCall {
     void progress(String line);
 
     /**
+     * Warns that the command destroys data. The node puts the line among the warnings of the command's output, and {@code
+     * state:apply} needs {@code --yes} if a dry run gives one. It does not block.
+     *
+     * @param line in lower case, and without a secret
+     */
+    default void warnOfLoss(String line) {
+        progress(line);
+    }
+
+    /**
+     * Looks for a sign that a principal exists: an ACL, a SCRAM user, {@code super.users}, or a login of the last eight days.
+     * For a caller without DESCRIBE on the cluster, it looks only at the topic's ACLs. It may block for four seconds.
+     *
+     * @param principal such as {@code User:alice}; it may end in {@code *}
+     * @param topic the topic of the rule that names it
+     * @return a warning for the caller if the name may be misspelled
+     */
+    default Optional<String> doubtAbout(String principal, String topic) {
+        return Optional.empty();
+    }
+
+    /**
      * Changes settings of a topic as {@code topic:set} does: all or none, with an entry in the journal that {@code
      * change:undo} takes back. With {@code --dry-run}, it only checks. If it sets a key {@code filter.*}, the
      * plugin of each running broker must accept the values, unless they include {@code gregor.force=true}. Blocks until this

@@ -44,7 +44,8 @@ public interface StateSection {
      * @param topic a topic that may not exist yet; empty for a section of the cluster
      * @param wanted the section in the file; empty if the file lacks it and {@code prunes} is true
      * @param prunes whether to remove what the file does not name
-     * @return the commands in their order. Each must take {@code --dry-run}
+     * @return the commands in their order. Each must take {@code --dry-run}. Clients meet the state after each of them, so
+     *     name one command for changes that are safe only together
      * @throws IllegalArgumentException from {@link StateValue#wrong}, for a mistake in the file
      */
     List<StateStep> compare(String topic, Optional<StateValue> wanted, boolean prunes);

@@ -35,7 +35,7 @@ public final class LockOutWarnings {
     }
 
     /** Whether a user may see who connects. It is the right that {@code connection:list} needs. */
-    private static boolean seesClients(Caller caller) {
+    static boolean seesClients(Caller caller) {
         return caller.may(AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
     }
 

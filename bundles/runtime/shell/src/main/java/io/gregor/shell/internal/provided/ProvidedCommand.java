@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
@@ -49,7 +50,8 @@ record ProvidedCommand(
         CommandProvider provider,
         Method method,
         CommandSpec spec,
-        Supplier<SettingChanges> changes) {
+        Supplier<SettingChanges> changes,
+        KnownPrincipals principals) {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.shell.internal.plugin.ProvidedCommands");
     private static final String CHANGES = "changes";
     private static final int LONGEST_SUMMARY = 200;
@@ -64,20 +66,29 @@ record ProvidedCommand(
                 > method.getAnnotation(ShellCommand.class).arguments().length;
         List<String> arguments = takesFilters ? List.of() : words.from(0);
         List<SettingChanges.OfTopic> made = new CopyOnWriteArrayList<>();
+        List<String> losses = new CopyOnWriteArrayList<>();
         Hangs.Call watched = Hangs.begin(plugin, "its command " + name(), "only its caller waits");
-        CommandCall call =
-                new Running(arguments, words, spec.console(), new AtomicReference<>(""), changes, made, watched);
+        CommandCall call = new Running(
+                arguments,
+                words,
+                spec.console(),
+                new AtomicReference<>(""),
+                changes,
+                principals,
+                made,
+                losses,
+                watched);
         try {
             Object result = Objects.requireNonNull(method.invoke(provider, call), "it has returned null");
-            List<String> uncovered =
-                    made.stream().flatMap(change -> change.uncovered().stream()).toList();
-            Output output =
-                    new PluginOutput(words.caller()).of(result, takesFilters ? words.from(0) : List.of(), uncovered);
+            List<String> lost = Stream.concat(
+                            losses.stream().distinct(), made.stream().flatMap(change -> change.uncovered().stream()))
+                    .toList();
+            Output output = new PluginOutput(words.caller()).of(result, takesFilters ? words.from(0) : List.of(), lost);
             boolean hasOwn = result instanceof Map<?, ?> values && values.containsKey(CHANGES);
             if (call.has("--dry-run") && made.size() == 1 && !hasOwn && output instanceof Details details) {
                 addPreview(details, made.get(0).changes());
             }
-            return output instanceof Details details ? details.losing(uncovered) : output;
+            return output instanceof Details details ? details.losing(lost) : output;
         } catch (ReflectiveOperationException | RuntimeException thrown) {
             Throwable cause = unwrapped(thrown);
             if (cause instanceof InterruptedException interrupted) {
@@ -130,7 +141,9 @@ record ProvidedCommand(
             Need need,
             AtomicReference<String> shown,
             Supplier<SettingChanges> changes,
+            KnownPrincipals principals,
             List<SettingChanges.OfTopic> made,
+            List<String> losses,
             Hangs.Call watched)
             implements CommandCall {
         @Override
@@ -207,6 +220,16 @@ record ProvidedCommand(
 
         private Caller caller() {
             return words.caller();
+        }
+
+        @Override
+        public void warnOfLoss(String line) {
+            losses.add(Printable.of(line));
+        }
+
+        @Override
+        public Optional<String> doubtAbout(String principal, String topic) {
+            return principals.doubtAbout(caller(), principal, topic);
         }
 
         @Override

@@ -4,10 +4,12 @@ import io.gregor.api.shell.CommandProvider;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.Hangs;
 import io.gregor.internal.plugin.ServingState;
+import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.CommandPage;
 import io.gregor.shell.internal.command.CommandPages;
 import io.gregor.shell.internal.command.CommandSpecs;
 import io.gregor.shell.internal.command.DeclaredCommand;
+import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.RegisteredCommands;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -48,6 +50,9 @@ public final class ProvidedCommands implements CommandPages, BundleUse {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable SettingChanges changes;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable KnownPrincipals principals;
+
     /** Called by Declarative Services. */
     @Activate
     public ProvidedCommands(BundleContext bundle) {
@@ -77,7 +82,8 @@ public final class ProvidedCommands implements CommandPages, BundleUse {
                         provider,
                         method,
                         CommandSpecs.of(method).orElseThrow(),
-                        this::changes));
+                        this::changes,
+                        this::doubtAbout));
             });
         } catch (RuntimeException | LinkageError wrong) {
             LOGGER.error(
@@ -105,6 +111,11 @@ public final class ProvidedCommands implements CommandPages, BundleUse {
             throw new IllegalArgumentException("settings cannot be changed yet; try again in a moment");
         }
         return present;
+    }
+
+    private Optional<String> doubtAbout(Caller caller, String principal, String topic) {
+        return LateServices.require(principals, "the principals are not known yet")
+                .doubtAbout(caller, principal, topic);
     }
 
     void removeProvider(CommandProvider provider) {
