@@ -21,6 +21,7 @@ import io.gregor.schemas.format.Wanted;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 final class MaskReview {
     /** A shorter value occurs elsewhere by chance. */
     private static final int SHORTEST_SECRET = 6;
+
+    private static final int NAMED_FIELDS = 3;
 
     /** The two states of a row in a change event of Debezium. */
     private static final List<String> STATES = List.of("before", "after");
@@ -192,10 +195,36 @@ final class MaskReview {
                     .filter(id -> !mask.renames().acceptedIds().contains(id.number()))
                     .forEach(id -> warnings.add("schema=" + id.number() + " of some recent records lacks field=" + path
                             + "; if it has it under another name, mask that too"));
+            reviewEnvelopes(path, all);
         } else if (all.stream().anyMatch(Payload::isInline)
                 && !mask.renames().expectedSinceMs().containsKey(path)) {
             warnings.add("no recent record has field=" + path
                     + "; set the rule again once they do, so that it notices if the field is renamed");
+        }
+    }
+
+    /** An envelope has no id to name or to accept, so this names the readable fields that only those without the path have. */
+    private void reviewEnvelopes(FieldPath path, List<Payload> all) {
+        Set<String> others = new LinkedHashSet<>();
+        Set<String> beside = new HashSet<>();
+        all.stream()
+                .filter(Payload::isInline)
+                .map(one -> one.schema().shape())
+                .distinct()
+                .forEach(shape ->
+                        (Shapes.at(shape, path.names()).isEmpty() ? others : beside).addAll(Shapes.paths(shape)));
+        List<String> readable = others.stream()
+                .filter(other -> !beside.contains(other))
+                .map(other ->
+                        new FieldPath(path.part(), List.of(other.substring(1).split("\\.", -1))))
+                .filter(other ->
+                        mask.paths().stream().noneMatch(masked -> masked.reaches(other) || other.reaches(masked)))
+                .map(FieldPath::toString)
+                .limit(NAMED_FIELDS)
+                .toList();
+        if (!readable.isEmpty()) {
+            warnings.add("the envelopes of some recent records lack field=" + path + ", and have "
+                    + String.join(", ", readable) + " instead; if it was renamed, mask its other name too");
         }
     }
 

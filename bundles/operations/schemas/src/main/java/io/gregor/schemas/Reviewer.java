@@ -16,8 +16,10 @@ import io.gregor.schemas.registry.Registry;
 import io.gregor.schemas.registry.Versions;
 import io.gregor.shared.spelling.EditDistance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -45,6 +47,7 @@ final class Reviewer {
     private final Map<Part, Set<Shape>> shapes = new EnumMap<>(Part.class);
     private final Set<String> mistakes = new LinkedHashSet<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<FieldPath, FieldPath> misspelled = new LinkedHashMap<>();
 
     Reviewer(Batch batch, Registry registry, List<? extends FilteredRecord> all) {
         this.batch = batch;
@@ -73,14 +76,15 @@ final class Reviewer {
                 requireField(path);
             }
         }
-        reading.mask().shown().forEach(path -> requireField(path, TYPO_EDITS));
+        reading.mask().shown().forEach(this::requireShown);
         if (!reading.mask().paths().isEmpty() || !reading.mask().shown().isEmpty()) {
             Batch.SIDES.forEach(
                     part -> warnings.addAll(new EarlierVersions(new Versions(registry.client()), reading.mask(), part)
                             .review(plan.decoder(part).subjects())));
             warnings.addAll(new MaskReview(batch, samples, this::shapes).run());
         }
-        return new TypedRecords.Review(List.copyOf(mistakes), List.copyOf(warnings));
+        return new TypedRecords.Review(
+                List.copyOf(mistakes), List.copyOf(warnings), Collections.unmodifiableMap(misspelled));
     }
 
     private Set<Shape> shapes(Part part) {
@@ -204,14 +208,24 @@ final class Reviewer {
     }
 
     private void requireField(FieldPath path) {
-        requireField(path, Integer.MAX_VALUE);
+        if (isNowhere(path)) {
+            missing(path.part(), path.names(), Integer.MAX_VALUE).ifPresent(warnings::add);
+        }
     }
 
-    private void requireField(FieldPath path, int maxEdits) {
-        if (shapes(path.part()).stream()
-                .allMatch(shape -> Shapes.at(shape, path.names()).isEmpty())) {
-            missing(path.part(), path.names(), maxEdits).ifPresent(warnings::add);
+    private void requireShown(FieldPath path) {
+        if (isNowhere(path)) {
+            missing(path.part(), path.names(), TYPO_EDITS).ifPresent(warnings::add);
+            meant(path.part(), path.toString(), TYPO_EDITS)
+                    .map(name -> List.of(name.split("\\.", -1)))
+                    .ifPresent(
+                            names -> misspelled.put(path, new FieldPath(path.part(), names.subList(1, names.size()))));
         }
+    }
+
+    private boolean isNowhere(FieldPath path) {
+        return shapes(path.part()).stream()
+                .allMatch(shape -> Shapes.at(shape, path.names()).isEmpty());
     }
 
     /** Empty if nothing is known of the part. */
@@ -220,15 +234,20 @@ final class Reviewer {
             return Optional.empty();
         }
         String name = shown(part, names);
+        return Optional.of("field=" + name + " is in no schema and in none of the recent records"
+                + meant(part, name, maxEdits)
+                        .map(path -> "; the nearest is " + path)
+                        .orElse(""));
+    }
+
+    /** The field of that name at a deeper level, or else the one with the nearest spelling. */
+    private Optional<String> meant(Part part, String name, int maxEdits) {
         Set<String> known = new LinkedHashSet<>();
         shapes(part).forEach(shape -> Shapes.paths(shape).forEach(path -> known.add(part.word() + path)));
         Optional<String> deeper = known.stream()
                 .filter(path -> path.endsWith(name.substring(part.word().length())))
                 .findFirst();
-        return Optional.of("field=" + name + " is in no schema and in none of the recent records"
-                + deeper.or(() -> nearest(name, known).filter(path -> EditDistance.between(name, path) <= maxEdits))
-                        .map(path -> "; the nearest is " + path)
-                        .orElse(""));
+        return deeper.or(() -> nearest(name, known).filter(path -> EditDistance.between(name, path) <= maxEdits));
     }
 
     private static Optional<String> nearest(String name, Set<String> known) {

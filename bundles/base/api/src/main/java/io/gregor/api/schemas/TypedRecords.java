@@ -2,6 +2,7 @@ package io.gregor.api.schemas;
 
 import io.gregor.api.records.FilteredRecord;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 import org.osgi.annotation.versioning.ProviderType;
@@ -61,6 +62,18 @@ public interface TypedRecords {
      *
      * @param mistakes why the reading cannot work, such as a field that the only schema lacks
      * @param warnings why it may not do what was meant
+     * @param misspelled those of a mask's {@link Mask#shown} fields that exist nowhere, each with the existing field that was
+     *     probably meant
      */
-    record Review(List<String> mistakes, List<String> warnings) {}
+    record Review(List<String> mistakes, List<String> warnings, Map<FieldPath, FieldPath> misspelled) {
+        /**
+         * Has found no misspelled field.
+         *
+         * @param mistakes see {@link #mistakes}
+         * @param warnings see {@link #warnings}
+         */
+        public Review(List<String> mistakes, List<String> warnings) {
+            this(mistakes, warnings, Map.of());
+        }
+    }
 }
