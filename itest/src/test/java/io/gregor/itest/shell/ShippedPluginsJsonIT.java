@@ -26,6 +26,7 @@ class ShippedPluginsJsonIT {
             Map.entry("replica:rebuild", " --dry-run"),
             Map.entry("node:demote", " 1 --dry-run"),
             Map.entry("topic:replicas", " json 1 --dry-run"),
+            Map.entry("transform:apply", " json --unset cards --dry-run"),
             Map.entry("transform:set", " json cards --mask-all-except id --dry-run"),
             Map.entry("transform:unset", " json cards --dry-run"));
 

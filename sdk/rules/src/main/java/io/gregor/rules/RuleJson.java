@@ -133,15 +133,16 @@ public record RuleJson(ObjectNode fields) {
      * {@code --principal} and {@code --except} also take a list such as {@code User:a,User:b}, as {@link #describe} prints it.
      */
     public RuleJson withOptions(CommandCall call, List<String> names) {
-        return with(names, name -> call.options("--" + name));
+        return withValues(names, name -> call.options("--" + name));
     }
 
     /** As {@link #withOptions(CommandCall, List)}, with the options that a rule has in the file of {@code state:apply}. */
     public RuleJson withOptions(StateValue rule, List<String> names) {
-        return with(names, name -> rule.get(name).map(StateValue::texts).orElse(List.of()));
+        return withValues(names, name -> rule.get(name).map(StateValue::texts).orElse(List.of()));
     }
 
-    private RuleJson with(List<String> names, Function<String, List<String>> options) {
+    /** As {@link #withOptions(CommandCall, List)}, with a function that gives the typed values of each name. */
+    public RuleJson withValues(List<String> names, Function<String, List<String>> options) {
         RuleJson all = this;
         for (String name : names) {
             List<String> typed = options.apply(name);

@@ -3,6 +3,7 @@ package io.gregor.rules;
 import io.gregor.api.shell.Rows;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ public final class RuleReport {
     /** Adds a line that asks for the operator's attention. */
     public void warn(String line) {
         warnings.add(line);
+    }
+
+    /** The warnings so far, for a command that reports on several rules. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** Adds a table of records, if it has any. */

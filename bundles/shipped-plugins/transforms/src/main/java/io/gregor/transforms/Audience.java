@@ -39,6 +39,18 @@ record Audience(Direction direction, List<String> patterns, List<String> except)
                 except);
     }
 
+    /** Whether some principal is in both. */
+    boolean overlaps(Audience other) {
+        List<String> listedInBoth = Stream.concat(
+                        patterns.stream().filter(new Names(other.patterns)::has),
+                        other.patterns.stream().filter(new Names(patterns)::has))
+                .toList();
+        return !narrowed(
+                        listedInBoth,
+                        Stream.concat(except.stream(), other.except.stream()).toList())
+                .isEmpty();
+    }
+
     /** Leaves out the patterns that are exempt as a whole, and the exceptions that concern none of the others. */
     private Audience narrowed(List<String> wanted, List<String> exempt) {
         Names whole = new Names(exempt);

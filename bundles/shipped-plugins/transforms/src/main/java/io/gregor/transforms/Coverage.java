@@ -19,7 +19,18 @@ final class Coverage {
         return names(mask, field)
                 || (mask.closes(field.part())
                         && mask.shown().stream()
-                                .noneMatch(shown -> mayShow(shown, field) || mayShow(shown, inPayload(field))));
+                                .noneMatch(shown -> overlap(shown, field) || overlap(shown, inPayload(field))));
+    }
+
+    /** Whether a field, or something in it, may be masked. */
+    static boolean touches(Mask mask, FieldPath field) {
+        return (mask.closes(field.part()) && !lists(mask, field))
+                || mask.paths().stream()
+                        .anyMatch(path -> overlap(path, field)
+                                && (field.part() != Part.HEADERS
+                                        || path.names().isEmpty()
+                                        || field.names().isEmpty()
+                                        || path.equals(field)));
     }
 
     /** Whether the list of masked fields reaches this one. The name of a header is one name, even with dots. */
@@ -37,13 +48,13 @@ final class Coverage {
                         && path.names().size() == field.names().size());
     }
 
-    /** A shown text on the way to a field may be JSON with that field. */
-    private static boolean mayShow(FieldPath shown, FieldPath field) {
-        return shown.part() == field.part()
+    /** Whether one path may lead to the other or into it. A text on the way to a field may be JSON with that field. */
+    private static boolean overlap(FieldPath path, FieldPath field) {
+        return path.part() == field.part()
                 && IntStream.range(
-                                0, Math.min(shown.names().size(), field.names().size()))
+                                0, Math.min(path.names().size(), field.names().size()))
                         .mapToObj(step ->
-                                List.of(shown.names().get(step), field.names().get(step)))
+                                List.of(path.names().get(step), field.names().get(step)))
                         .allMatch(both ->
                                 both.contains(FieldPath.ANY) || both.get(0).equals(both.get(1)));
     }

@@ -17,7 +17,7 @@ enum Direction {
     READ,
     WRITE;
 
-    private static final int MAX_RULES = 20;
+    static final int MAX_RULES = 20;
 
     String key() {
         return RuleKeys.transforms(Words.of(this));

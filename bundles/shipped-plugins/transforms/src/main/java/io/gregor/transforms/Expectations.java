@@ -152,6 +152,11 @@ record Expectations(Map<FieldPath, Long> sinceMs, NavigableMap<Long, List<Long>>
         return presence.indexOf(true) > presence.lastIndexOf(false);
     }
 
+    /** The rule as its options alone make it. */
+    static RuleJson removeFrom(RuleJson rule) {
+        return rule.without(List.of(FIELD));
+    }
+
     RuleJson storeIn(RuleJson rule) {
         List<String> entries = new ArrayList<>();
         sinceMs.forEach((field, timeMs) -> entries.add(timeMs + " "
@@ -161,7 +166,7 @@ record Expectations(Map<FieldPath, Long> sinceMs, NavigableMap<Long, List<Long>>
                         .orElse(text(field))));
         ends.forEach((timeMs, offsets) -> entries.add(
                 timeMs + " @" + offsets.stream().map(String::valueOf).collect(Collectors.joining(" "))));
-        return rule.without(List.of(FIELD)).with(FIELD, entries);
+        return removeFrom(rule).with(FIELD, entries);
     }
 
     private static String text(FieldPath field) {

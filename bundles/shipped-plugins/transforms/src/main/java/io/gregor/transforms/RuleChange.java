@@ -11,40 +11,50 @@ import io.gregor.rules.RuleReport;
 import io.gregor.rules.Words;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.utils.Time;
 
-/** One run of {@code transform:set}: makes the rule, tries it and stores it. Owned by the thread of the command. */
+/** The change of one rule: makes it from its options, and tries it. Owned by the thread of the command. */
 final class RuleChange {
-    private final CommandCall call;
+    private final GivenRule given;
     private final Transforms transforms;
-    private final String topic;
     private final RuleTrial trial;
     private final RuleOptions options;
     private final String name;
     private final RuleReport report = new RuleReport();
 
-    RuleChange(CommandCall call, Transforms transforms, String topic, RuleTrial trial) {
-        this.call = call;
+    RuleChange(GivenRule given, Transforms transforms, RuleTrial trial) {
+        this.given = given;
         this.transforms = transforms;
-        this.topic = topic;
         this.trial = trial;
-        this.options = new RuleOptions(call, trial, Time.SYSTEM.milliseconds());
-        this.name = call.arguments().get(1);
+        this.options = new RuleOptions(given, trial, Time.SYSTEM.milliseconds());
+        this.name = given.name();
     }
 
-    /** @param contract what the topic's contract demands, if it has one */
-    Map<String, Object> run(TopicRules stored, Supplier<Optional<Reading>> contract) {
-        TopicRules.Stored next = changed(stored, options::applyTo);
+    String name() {
+        return name;
+    }
+
+    /** What {@link #check} has found. */
+    RuleReport report() {
+        return report;
+    }
+
+    /**
+     * Tries the rule among those that the topic will have, and returns it.
+     *
+     * @param contract what the topic's contract demands, if it has one
+     */
+    Transform check(TopicRules stored, TopicRules after, Supplier<Optional<Reading>> contract, CommandCall call) {
+        TopicRules.Stored next = after.named(name).orElseThrow();
         Transform rule = parse(next);
         requireWorkable(rule);
         stored.named(name).ifPresent(before -> compare(before, next));
         ClientSelector.warnings(next.json()).forEach(report::warn);
-        List<Transform> all =
-                placed(stored, next).all().stream().map(this::parse).toList();
+        warnOfStrangers(rule, call);
+        List<Transform> all = after.all().stream().map(this::parse).toList();
         List<Transform> earlier = all.stream()
                 .takeWhile(one -> !one.name().equals(name))
                 .filter(one -> one.direction() == next.direction() && !(rule.action() instanceof Hide))
@@ -55,21 +65,52 @@ final class RuleChange {
         warnOfBlindCondition(rule, all);
         nameReadableParts(rule.mask());
         trial.run(rule, earlier, call, report);
-        return report.result("rule=" + name + " on=" + Words.of(rule.direction()) + " mode=" + Words.of(rule.mode())
-                + ": " + store(stored, rule));
+        return rule;
+    }
+
+    /** @param removed the rules that go in the same change. One that only gets this name keeps what it knows of its fields */
+    TopicRules applyTo(TopicRules rules, List<TopicRules.Stored> removed) {
+        TopicRules.Stored next = changed(rules, options::applyTo);
+        return placed(
+                rules,
+                removed.stream()
+                        .filter(old -> rules.named(name).isEmpty()
+                                && old.direction() == next.direction()
+                                && Expectations.removeFrom(old.json()).equals(Expectations.removeFrom(next.json())))
+                        .findFirst()
+                        .map(old -> new TopicRules.Stored(old.direction(), name, old.json()))
+                        .orElse(next));
+    }
+
+    /** The same for the plugin of release 0.2. Throws {@code refused} if that would do something else. */
+    TopicRules applyInFirstVersion(TopicRules rules, IllegalArgumentException refused) {
+        TopicRules.Stored first =
+                changed(rules, before -> options.applyToFirstVersion(before).orElseThrow(() -> refused));
+        if (!doesTheSame(first, parse(changed(rules, options::applyTo)))) {
+            throw refused;
+        }
+        return placed(rules, first);
     }
 
     private TopicRules.Stored changed(TopicRules rules, UnaryOperator<RuleJson> change) {
         TopicRules.Stored before =
                 rules.named(name).orElse(new TopicRules.Stored(Direction.READ, name, RuleJson.EMPTY));
-        Direction direction = call.option("--on")
+        Direction direction = given.option("--on")
                 .map(word -> Words.parse(Direction.class, "on", word))
-                .orElse(call.has("--replace") ? Direction.READ : before.direction());
+                .orElse(given.has("--replace") ? Direction.READ : before.direction());
         return new TopicRules.Stored(direction, name, change.apply(before.json()));
     }
 
     private TopicRules placed(TopicRules rules, TopicRules.Stored rule) {
-        return (call.has("--last") && rules.named(name).isPresent() ? rules.without(name) : rules).with(rule);
+        return (given.has("--last") && rules.named(name).isPresent() ? rules.without(name) : rules).with(rule);
+    }
+
+    /** A rule for a misspelled principal leaves the real one alone. A misspelled exception hides more, and is soon noticed. */
+    private void warnOfStrangers(Transform rule, CommandCall call) {
+        for (String principal : rule.clients().principals().patterns()) {
+            call.doubtAbout(principal, call.arguments().get(0))
+                    .ifPresent(doubt -> report.warn("the rule may miss its clients: " + doubt));
+        }
     }
 
     private Transform parse(TopicRules.Stored rule) {
@@ -120,24 +161,6 @@ final class RuleChange {
         String did = before.json().describe(TopicRules.SHOWN);
         if (!did.equals(next.json().describe(TopicRules.SHOWN))) {
             report.with("replaces", did);
-        }
-    }
-
-    /** A broker with the plugin of 0.2 refuses the version. It gets the rule in the first version, if that does the same. */
-    private String store(TopicRules stored, Transform rule) {
-        try {
-            return TopicRules.change(call, topic, rules -> placed(rules, changed(rules, options::applyTo)));
-        } catch (IllegalArgumentException refused) {
-            UnaryOperator<RuleJson> asFirst =
-                    before -> options.applyToFirstVersion(before).orElseThrow(() -> refused);
-            if (!String.valueOf(refused.getMessage()).contains("field=" + Transform.VERSION + " must be one of")
-                    || !doesTheSame(changed(stored, asFirst), rule)) {
-                throw refused;
-            }
-            report.warn(
-                    "a broker has an older plugin, so the rule is stored in version 1, which reads only plain JSON; run"
-                            + " plugin:enable transforms --cluster, and set it again");
-            return TopicRules.change(call, topic, rules -> placed(rules, changed(rules, asFirst)));
         }
     }
 

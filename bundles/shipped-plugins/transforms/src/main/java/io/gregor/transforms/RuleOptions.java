@@ -2,7 +2,6 @@ package io.gregor.transforms;
 
 import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.FieldPath.Part;
-import io.gregor.api.shell.CommandCall;
 import io.gregor.rules.RuleJson;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +19,7 @@ final class RuleOptions {
 
     private static final String INLINE = "inline";
 
-    private final CommandCall call;
+    private final GivenRule given;
     private final List<String> connect;
     private final Evidence evidence;
     private final long nowMs;
@@ -37,14 +36,14 @@ final class RuleOptions {
         List<Long> ends();
     }
 
-    RuleOptions(CommandCall call, Evidence evidence, long nowMs) {
-        this.call = call;
-        this.connect = ConnectorFile.keys(call);
+    RuleOptions(GivenRule given, Evidence evidence, long nowMs) {
+        this.given = given;
+        this.connect = given.options("--connect");
         this.evidence = evidence;
         this.nowMs = nowMs;
-        List<String> given = REPLACEMENTS.stream().filter(call::has).toList();
-        if (given.size() > 1) {
-            throw new IllegalArgumentException("options=" + given + " exclude each other");
+        List<String> replacements = REPLACEMENTS.stream().filter(given::has).toList();
+        if (replacements.size() > 1) {
+            throw new IllegalArgumentException("options=" + replacements + " exclude each other");
         }
     }
 
@@ -54,10 +53,10 @@ final class RuleOptions {
         boolean isNewest = rule.fields().has(Transform.VERSION);
         if (!isNewest
                 && connect.isEmpty()
-                && Stream.concat(NEWER.stream(), Stream.of("--mask", "--hide")).noneMatch(call::has)) {
+                && Stream.concat(NEWER.stream(), Stream.of("--mask", "--hide")).noneMatch(given::has)) {
             return rule;
         }
-        rule = withShown(rule).withOptions(call, List.of("tombstones", "unreadable"));
+        rule = withShown(rule).withValues(List.of("tombstones", "unreadable"), given::values);
         requireAction(rule, "hide", List.of("--tombstones"));
         requireAction(rule, "mask", List.of("--null", "--keep-last", "--hash"));
         if (Transform.has(rule, "hide")) {
@@ -71,7 +70,7 @@ final class RuleOptions {
     private RuleJson withShown(RuleJson before) {
         RuleJson rule = isNone(MaskAction.SHOWN)
                 ? without(before, MaskAction.SHOWN)
-                : before.withOptions(call, List.of(MaskAction.SHOWN));
+                : before.withValues(List.of(MaskAction.SHOWN), given::values);
         boolean hasShown = !rule.texts(MaskAction.SHOWN).isEmpty();
         if (hasShown
                 && before.texts(MaskAction.SHOWN).isEmpty()
@@ -83,14 +82,14 @@ final class RuleOptions {
     }
 
     private boolean isNone(String field) {
-        return call.options("--" + field).equals(List.of("none"));
+        return given.options("--" + field).equals(List.of("none"));
     }
 
     /** The same for the plugin of release 0.2; empty if that would read it otherwise, or not at all. */
     Optional<RuleJson> applyToFirstVersion(RuleJson before) {
-        boolean isKnown = NEWER.stream().noneMatch(call::has)
+        boolean isKnown = NEWER.stream().noneMatch(given::has)
                 && !before.fields().has(Transform.VERSION)
-                && call.option("--hide")
+                && given.option("--hide")
                         .map(one -> Comparison.parse(one).isPresent() && !one.matches("(?i).* (or|and) .*"))
                         .orElse(true);
         return Optional.of(withCommon(before)
@@ -104,16 +103,16 @@ final class RuleOptions {
 
     private RuleJson withCommon(RuleJson before) {
         List<String> emptied = Transform.SELECTORS.stream().filter(this::isNone).toList();
-        return (call.has("--replace") ? RuleJson.EMPTY : before)
-                .withOptions(call, List.of("mask", "with", "hide", "mode"))
-                .withOptions(call, Transform.SELECTORS)
+        return (given.has("--replace") ? RuleJson.EMPTY : before)
+                .withValues(List.of("mask", "with", "hide", "mode"), given::values)
+                .withValues(Transform.SELECTORS, given::values)
                 .without(emptied)
                 .with("connect", connect);
     }
 
     private void requireAction(RuleJson rule, String action, List<String> options) {
         options.stream()
-                .filter(option -> call.has(option) && !Transform.has(rule, action))
+                .filter(option -> given.has(option) && !Transform.has(rule, action))
                 .forEach(option -> {
                     throw new IllegalArgumentException(option + " goes with --" + action);
                 });
@@ -121,10 +120,10 @@ final class RuleOptions {
 
     /** A path of the first version is of the value. So is {@code key} if values have such a field and it is not masked anyway; {@code .key} never is. */
     private RuleJson withPaths(RuleJson rule, boolean wasNewest) {
-        if (wasNewest && !call.has("--mask")) {
+        if (wasNewest && !given.has("--mask")) {
             return rule;
         }
-        Predicate<String> isOfValue = call.has("--mask")
+        Predicate<String> isOfValue = given.has("--mask")
                 ? text -> MaskAction.guess(text)
                         .filter(guess -> text.startsWith(Part.KEY.word())
                                 && rule.texts(MaskAction.SHOWN).isEmpty()
@@ -139,21 +138,21 @@ final class RuleOptions {
     }
 
     private RuleJson withReplacement(RuleJson rule) {
-        if (REPLACEMENTS.stream().noneMatch(call::has)) {
+        if (REPLACEMENTS.stream().noneMatch(given::has)) {
             return rule;
         }
-        if (call.has("--with")) {
+        if (given.has("--with")) {
             return without(rule, "as");
         }
-        String kind = call.option("--keep-last")
+        String kind = given.option("--keep-last")
                 .map(count -> MaskAction.LAST + count)
-                .orElse(call.has("--hash") ? MaskAction.HASH : MaskAction.NULL);
+                .orElse(given.has("--hash") ? MaskAction.HASH : MaskAction.NULL);
         return without(rule, "with").with("as", List.of(kind));
     }
 
     /** Envelopes have no earlier versions to ask, so the rule notes since when they should have each field. */
     private RuleJson withRenames(RuleJson rule, RuleJson before) {
-        List<String> accepted = new ArrayList<>(call.options("--accept-schema"));
+        List<String> accepted = new ArrayList<>(given.options("--accept-schema"));
         boolean acceptsInline = accepted.remove(INLINE);
         accepted.stream()
                 .filter(id -> !id.matches("\\d{1,10}|[\\p{XDigit}-]{36}") && !id.equals(Transform.UNKNOWN))

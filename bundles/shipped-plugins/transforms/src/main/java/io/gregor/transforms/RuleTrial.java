@@ -191,6 +191,7 @@ final class RuleTrial implements RuleOptions.Evidence {
                 .with("unreadable", run.unreadable());
         recent.caveat().ifPresent(report::warn);
         Stream.of(review.mistakes(), review.warnings()).flatMap(List::stream).forEach(report::warn);
+        review.misspelled().forEach((listed, meant) -> warnOfDestruction(rule, listed, meant, call));
         warnOfOutcome(run, records, report);
         warnOfUnnoticedRenames(rule, report);
         if (rule.action() instanceof ConnectChain chain) {
@@ -199,6 +200,17 @@ final class RuleTrial implements RuleOptions.Evidence {
         if (showsRecords) {
             Rows examples = examples(before, fates);
             report.show(call.context().isEmpty() ? examples.note(RuleKeys.UNMASKED) : examples);
+        }
+    }
+
+    /** A rule that names the field itself, as readable or as masked, does what its author means. */
+    private static void warnOfDestruction(Transform rule, FieldPath listed, FieldPath meant, CommandCall call) {
+        if (rule.direction() == Direction.WRITE
+                && rule.mode() == Transform.Mode.APPLY
+                && !Coverage.lists(rule.mask(), meant)
+                && !Coverage.names(rule.mask(), meant)) {
+            call.warnOfLoss("rule=" + rule.name() + " destroys field=" + meant
+                    + " before it is stored, because it lists " + listed + " instead");
         }
     }
 

@@ -2,6 +2,7 @@ package io.gregor.transforms;
 
 import io.gregor.api.cluster.ClusterMetadata;
 import io.gregor.api.cluster.Topics;
+import io.gregor.api.schemas.Reading;
 import io.gregor.api.shell.CommandCall;
 import io.gregor.api.shell.CommandProvider;
 import io.gregor.api.shell.Panel;
@@ -21,9 +22,12 @@ import io.gregor.shared.shell.JsonNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.resource.ResourceType;
@@ -37,6 +41,9 @@ public final class TransformCommands implements CommandProvider {
     private static final String TOPIC = "TOPIC: a topic that exists";
     private static final String RULE = "RULE: the name of the rule";
     private static final String DRY_RUN = "[--dry-run]: checks the change without applying it";
+    private static final String FORCE =
+            "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka";
+    private static final int MAX_SET = Direction.values().length * Direction.MAX_RULES;
 
     private final Transforms transforms;
     private final ClusterMetadata metadata;
@@ -67,7 +74,7 @@ public final class TransformCommands implements CommandProvider {
     @Override
     public List<String> suggest(String command, String argument) {
         return switch (argument) {
-            case "RULE" ->
+            case "RULE", "--unset" ->
                 metadata.topicNames().stream()
                         .flatMap(topic -> stored(topic).all().stream())
                         .map(TopicRules.Stored::name)
@@ -110,17 +117,64 @@ public final class TransformCommands implements CommandProvider {
                 "[--mode MODE]: observe or apply; default: apply",
                 "[--replace]: drops the options of an existing rule that you omit",
                 "[--last]: moves an existing rule behind the others",
-                "[--force]: applies the change even if a broker lacks the plugin or runs Apache Kafka",
+                FORCE,
                 "[--dry-run]: only tries the rule, and shows records before and after"
             })
     @JsonNames("message replaces note ifUnreadable tombstones tried hits unreadable warnings{warning}"
             + " examples{partition offset when record} changes{key before after}")
     public Map<String, Object> set(CommandCall call) throws InterruptedException {
         ClusterMetadata.Topic topic = TopicArgument.of(call, AclOperation.ALTER_CONFIGS, metadata);
-        RuleTrial trial = new RuleTrial(transforms.typed, topic, RecentRecords.of(call, topic, topics));
-        return new RuleChange(call, transforms, topic.name(), trial)
-                .run(stored(topic.name()), () -> metadata.settings(topic.name(), RuleKeys.ofContract())
-                        .map(RuleKeys::contract));
+        RuleChange one = new RuleChange(GivenRule.of(call), transforms, trial(call, topic));
+        TopicRulesChange change = new TopicRulesChange(call, topic.name(), List.of(one), List.of());
+        RuleReport report = one.report();
+        Transform rule =
+                change.check(stored(topic.name()), contract(topic), report).get(0);
+        return report.result("rule=" + rule.name() + " on=" + Words.of(rule.direction()) + " mode="
+                + Words.of(rule.mode()) + ": " + change.store(report));
+    }
+
+    @ShellCommand(
+            name = "transform:apply",
+            help = "sets and deletes several rules of a topic in one change, so that no record meets only some of them",
+            example =
+                    "transform:apply orders --set 'cards={\"mask\":[\"value.card\"],\"hash\":true}' --unset old-cards",
+            console = Access.LOGIN,
+            arguments = {
+                TOPIC,
+                "[--set RULE=JSON]...: a whole rule, with the options of transform:set without their dashes",
+                "[--unset RULE]...: deletes this rule",
+                FORCE,
+                DRY_RUN
+            })
+    @JsonNames("message warnings{warning} changes{key before after}")
+    public Map<String, Object> apply(CommandCall call) throws InterruptedException {
+        ClusterMetadata.Topic topic = TopicArgument.of(call, AclOperation.ALTER_CONFIGS, metadata);
+        List<GivenRule> given =
+                call.options("--set").stream().map(GivenRule::parse).toList();
+        List<String> removals = call.options("--unset");
+        List<String> names = Stream.concat(given.stream().map(GivenRule::name), removals.stream())
+                .toList();
+        if (names.isEmpty() || Set.copyOf(names).size() < names.size() || given.size() > MAX_SET) {
+            throw new IllegalArgumentException(
+                    "the command needs --set or --unset, each rule only once, and at most " + MAX_SET + " to set");
+        }
+        RuleTrial trial = trial(call, topic);
+        List<RuleChange> each = given.stream()
+                .map(rule -> new RuleChange(rule, transforms, trial))
+                .toList();
+        TopicRulesChange change = new TopicRulesChange(call, topic.name(), each, removals);
+        RuleReport report = new RuleReport();
+        change.check(stored(topic.name()), contract(topic), report);
+        each.forEach(one -> one.report().warnings().forEach(line -> report.warn("rule=" + one.name() + ": " + line)));
+        return report.result("rules=" + String.join(",", names) + ": " + change.store(report));
+    }
+
+    private RuleTrial trial(CommandCall call, ClusterMetadata.Topic topic) throws InterruptedException {
+        return new RuleTrial(transforms.typed, topic, RecentRecords.of(call, topic, topics));
+    }
+
+    private Supplier<Optional<Reading>> contract(ClusterMetadata.Topic topic) {
+        return () -> metadata.settings(topic.name(), RuleKeys.ofContract()).map(RuleKeys::contract);
     }
 
     @ShellCommand(

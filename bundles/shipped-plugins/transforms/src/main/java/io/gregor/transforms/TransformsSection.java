@@ -1,5 +1,15 @@
 package io.gregor.transforms;
 
+import static io.gregor.transforms.GivenRule.ACCEPT;
+import static io.gregor.transforms.GivenRule.FLAGS;
+import static io.gregor.transforms.GivenRule.KEEP_LAST;
+import static io.gregor.transforms.GivenRule.LISTS;
+import static io.gregor.transforms.GivenRule.MODE;
+import static io.gregor.transforms.GivenRule.ON;
+import static io.gregor.transforms.GivenRule.TEXTS;
+import static io.gregor.transforms.GivenRule.WORDS;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.api.shell.StateSection;
 import io.gregor.api.shell.StateStep;
 import io.gregor.api.shell.StateValue;
@@ -12,26 +22,44 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * A topic's rules in the file of {@code state:apply}. A rule there is whole: an option that it lacks is dropped. The rules
- * keep their order, because each sees what the one before has left. Immutable.
+ * keep their order, because each sees what the one before has left. All changes of a topic are one command, so that no
+ * record meets a mixture of old and new rules. Immutable.
  */
 record TransformsSection(Function<String, TopicRules> stored) implements StateSection {
     private static final String MASK = "mask";
-    private static final String ACCEPT = "accept-schema";
-    private static final String ON = "on";
-    private static final String MODE = "mode";
-    private static final String KEEP_LAST = "keep-last";
     private static final String OF_VALUE = ".value.";
-
-    private static final List<String> LISTS = List.of(MaskAction.SHOWN, MASK, "connect", "principal", "except", ACCEPT);
-    private static final List<String> TEXTS = List.of("hide", "with", KEEP_LAST, "tombstones", "unreadable", ON, MODE);
-    private static final List<String> FLAGS = List.of(MaskAction.NULL, MaskAction.HASH);
-    private static final List<String> WORDS =
-            Stream.of(LISTS, TEXTS, FLAGS).flatMap(List::stream).toList();
     private static final Map<String, Object> DEFAULTS = Map.of(ON, "read", MODE, "apply");
+
+    /** A rule that the file sets, and whether it has to move behind the others. */
+    private record Setting(TopicRules.Stored rule, StateValue typed, boolean exists, boolean moves) {
+        StateStep alone(String topic) {
+            StateStep step = StateStep.of("transform:set", topic, rule.name());
+            for (String word : words(rule).keySet()) {
+                step = FLAGS.contains(word) ? step.with("--" + word, true) : step.with("--" + word, texts(word));
+            }
+            return step.with("--replace", exists).with("--last", moves);
+        }
+
+        /** The value of {@code transform:apply --set}. */
+        String amongOthers() {
+            RuleJson options = RuleJson.EMPTY;
+            for (String word : words(rule).keySet()) {
+                options = FLAGS.contains(word) ? options : options.with(word, texts(word));
+            }
+            ObjectNode json = options.fields().deepCopy();
+            FLAGS.stream().filter(words(rule)::containsKey).forEach(flag -> json.put(flag, true));
+            return rule.name() + "=" + (moves ? json.put(GivenRule.LAST, true) : json);
+        }
+
+        private List<String> texts(String word) {
+            return typed.get(word).orElseThrow().texts();
+        }
+    }
 
     @Override
     public String name() {
@@ -81,7 +109,7 @@ record TransformsSection(Function<String, TopicRules> stored) implements StateSe
     public List<StateStep> compare(String topic, Optional<StateValue> section, boolean prunes) {
         Map<String, StateValue> wanted = section.map(StateValue::entries).orElse(Map.of());
         TopicRules rules = stored.apply(topic);
-        List<StateStep> steps = new ArrayList<>();
+        List<Setting> settings = new ArrayList<>();
         Map<Direction, Integer> lastPlace = new EnumMap<>(Direction.class);
         wanted.forEach((name, typed) -> {
             TopicRules.Stored rule = read(name, typed);
@@ -93,17 +121,44 @@ record TransformsSection(Function<String, TopicRules> stored) implements StateSe
                     && (place == Integer.MAX_VALUE || place < lastPlace.getOrDefault(rule.direction(), 0));
             lastPlace.put(rule.direction(), moves ? Integer.MAX_VALUE : place);
             if (moves || before.filter(old -> isSame(old, rule)).isEmpty()) {
-                steps.add(setting(topic, rule, typed)
-                        .with("--replace", before.isPresent())
-                        .with("--last", moves));
+                settings.add(new Setting(rule, typed, before.isPresent(), moves));
             }
         });
-        for (TopicRules.Stored rule : rules.all()) {
-            if (prunes && !wanted.containsKey(rule.name())) {
-                steps.add(StateStep.of("transform:unset", topic, rule.name()).asRemoval());
-            }
+        List<String> removals = rules.all().stream()
+                .map(TopicRules.Stored::name)
+                .filter(name -> prunes && !wanted.containsKey(name))
+                .toList();
+        if (settings.isEmpty()) {
+            return removals.isEmpty()
+                    ? List.of()
+                    : List.of(command(topic, settings, removals).asRemoval());
         }
-        return steps;
+        return List.of(command(topic, settings, removals).losing(loss(rules, settings, removals)));
+    }
+
+    private static StateStep command(String topic, List<Setting> settings, List<String> removals) {
+        if (settings.size() + removals.size() > 1) {
+            return StateStep.of("transform:apply", topic)
+                    .with("--unset", removals)
+                    .with("--set", settings.stream().map(Setting::amongOthers).toList());
+        }
+        return settings.isEmpty()
+                ? StateStep.of("transform:unset", topic, removals.get(0))
+                : settings.get(0).alone(topic);
+    }
+
+    /** The command's dry run finds the same, but only once the topic and the key of the hashes exist. */
+    private static String loss(TopicRules before, List<Setting> settings, List<String> removals) {
+        TopicRules after = new TopicRules(before.all().stream()
+                .filter(rule -> !removals.contains(rule.name()))
+                .toList());
+        for (Setting one : settings) {
+            after = (one.moves() ? after.without(one.rule().name()) : after).with(one.rule());
+        }
+        return DoubleHash.added(before, after).stream()
+                .filter(DoubleHash::isStored)
+                .map(DoubleHash::line)
+                .collect(Collectors.joining("; "));
     }
 
     /** The command takes {@code key} for a field of the value if the records have one, and stores it as that. */
@@ -165,15 +220,5 @@ record TransformsSection(Function<String, TopicRules> stored) implements StateSe
         } catch (IllegalArgumentException wrong) {
             throw typed.wrong(String.valueOf(wrong.getMessage()));
         }
-    }
-
-    private static StateStep setting(String topic, TopicRules.Stored rule, StateValue typed) {
-        StateStep step = StateStep.of("transform:set", topic, rule.name());
-        for (String word : words(rule).keySet()) {
-            step = FLAGS.contains(word)
-                    ? step.with("--" + word, true)
-                    : step.with("--" + word, typed.get(word).orElseThrow().texts());
-        }
-        return step;
     }
 }

@@ -155,6 +155,25 @@ class RuleChangeTest extends TransformsFixture {
         assertThat(Utils.utf8(record.key()) + Utils.utf8(record.value())).isEqualTo("id{\"key\":\"***\"}");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"iban", "account"})
+    void otherNameOfAFieldInEnvelopesIsNamedUntilItIsMaskedToo(String masked) throws InterruptedException {
+        stored.addAll(List.of(ROW.formatted("account"), ROW.formatted("iban")));
+
+        assertThat(warnings("r", "--mask=value." + masked, "--dry-run"))
+                .contains("lack field=value." + masked + ", and have value."
+                        + (masked.equals("iban") ? "account" : "iban"));
+        assertThat(warnings("r", "--mask=value.iban", "--mask=value.account")).doesNotContain("envelopes");
+    }
+
+    @Test
+    void columnThatWasOnlyAddedIsNoRename() throws InterruptedException {
+        stored.add(ROW.formatted("id"));
+        stored.add(ROW.formatted("id").replace("}]", "},{\"field\":\"iban\",\"type\":\"string\"}]"));
+
+        assertThat(warnings("r", "--mask=value.iban")).doesNotContain("envelopes");
+    }
+
     @Test
     void envelopeThatHasLostAMaskedFieldStopsReadersUntilTheOperatorDecides() throws InterruptedException {
         stored.add(ROW.formatted("card"));

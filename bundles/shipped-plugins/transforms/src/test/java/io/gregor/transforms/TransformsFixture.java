@@ -35,6 +35,9 @@ abstract class TransformsFixture {
     /** What the node would say that the last command has uncovered. */
     List<String> uncovered = List.of();
 
+    /** What the last command has said that it destroys. */
+    List<String> losses = List.of();
+
     private int appended;
 
     @AfterEach
@@ -44,13 +47,25 @@ abstract class TransformsFixture {
 
     /** Runs {@code transform:set t} with a rule's name and options such as {@code --mask=card}. */
     Map<String, Object> set(String... words) throws InterruptedException {
+        return run("transform:set", words);
+    }
+
+    Map<String, Object> run(String command, String... words) throws InterruptedException {
         cluster.withTopic("t", 1, settings);
         stored.stream().skip(appended).forEach(value -> cluster.append(new ProducerRecord<>("t", Utils.utf8(value))));
         appended = stored.size();
         FakeCommandCall call = FakeCommandCall.of(
                         Stream.concat(Stream.of("t"), Stream.of(words)).toArray(String[]::new))
                 .stored("t", settings);
-        Map<String, Object> result = new TransformCommands(transforms, cluster, cluster).set(call);
+        TransformCommands commands = new TransformCommands(transforms, cluster, cluster);
+        Map<String, Object> result =
+                switch (command) {
+                    case "transform:set" -> commands.set(call);
+                    case "transform:unset" -> commands.unset(call);
+                    case "transform:apply" -> commands.apply(call);
+                    default -> throw new AssertionError(command);
+                };
+        losses = call.losses();
         store(call.changed());
         return result;
     }
