@@ -155,7 +155,7 @@ class StateFileIT {
                         "plugin:enable",
                         "topic:create",
                         "transforms.hash.key=[hidden]",
-                        "transform:set",
+                        "transform:apply",
                         "--deny",
                         "acl:add User:alice",
                         "listener:add")
