@@ -116,6 +116,18 @@ class RecordFormatsIT {
     }
 
     @Test
+    void aChangeOfTheHashKeyWarnsOfTheHashedTopics() {
+        operator.run("topic:create " + topic);
+        operator.run("transform:set " + topic + " r --mask card --hash");
+
+        assertThat(operator.run("config:unset transforms.hash.key --dry-run"))
+                .contains("warning: without transforms.hash.key, the masks that hash stop the readers or writers");
+        assertThat(operator.run("config:set transforms.hash.key=another-key-of-16-or-more --dry-run"))
+                .contains("no longer match the earlier ones")
+                .doesNotContain("another-key");
+    }
+
+    @Test
     void replayedLetterIsHashedOnceLikeARecordThatPassed() throws InterruptedException {
         operator.run("topic:create " + topic);
         operator.run("transform:set " + topic + " r --on write --mask card --hash");

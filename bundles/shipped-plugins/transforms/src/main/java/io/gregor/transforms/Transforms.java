@@ -110,7 +110,7 @@ public final class Transforms implements StatusProvider, AutoCloseable {
             if (key != null && key.value().length() < SHORTEST_KEY) {
                 throw new ConfigException(HASH_KEY + " must have at least " + SHORTEST_KEY + " characters");
             }
-            return () -> parsed = new Parsed(key);
+            return new HashKeyChange(hashKey(), key, metadata, () -> parsed = new Parsed(key));
         });
         counter = metrics.counter("transform_records", "topic", "rule", "result");
         status = new TransformStatus(metadata, metrics, time);

@@ -1,6 +1,7 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.api.NodeSettings.SettingsOwner;
+import io.gregor.api.shell.WarnedChange;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
@@ -8,9 +9,12 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.resident.node.SettingsClaim;
 import io.gregor.node.internal.config.KnownKeys;
 import io.gregor.shared.secrets.SecretValues;
+import io.gregor.shared.text.Printable;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.slf4j.Logger;
@@ -83,10 +87,27 @@ public final class PluginReconfigurable implements NodeReconfigurable {
             return PreparedChange.of(() -> {});
         }
         Runnable change = claim.owner().prepare(values);
-        return PreparedChange.of(() -> {
-            change.run();
-            claim.given().set(values);
-        });
+        List<String> warnings = change instanceof WarnedChange warned
+                ? warned.warnings().stream().map(Printable::of).toList()
+                : List.of();
+        return new PreparedChange() {
+            @Override
+            public CompletableFuture<String> commit() {
+                change.run();
+                claim.given().set(values);
+                return CompletableFuture.completedFuture("");
+            }
+
+            @Override
+            public void undo() {
+                // nothing was opened
+            }
+
+            @Override
+            public List<String> warnings() {
+                return warnings;
+            }
+        };
     }
 
     private static Map<String, String> values(String prefix, NodeConfig config) {
