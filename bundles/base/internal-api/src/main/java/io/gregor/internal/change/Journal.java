@@ -72,6 +72,20 @@ public interface Journal {
         return CompletableFuture.completedFuture(-1L);
     }
 
+    /**
+     * What a Kafka client has changed of one topic, some ACLs, one entity's quotas or one SCRAM user. Immutable.
+     *
+     * @param uncovered as for {@link #addUndoable}
+     * @param notes the entry's {@link EntryContext#notes}
+     */
+    record ClientChange(
+            Map<String, String> before, Map<String, String> after, List<String> uncovered, Map<String, String> notes) {}
+
+    /** Records the changes of one request. While too many wait for the disk, it only counts them, and says so in an entry. */
+    default void addOfClient(String who, String source, List<ClientChange> changes) {
+        changes.forEach(one -> add(who, source, one.before(), one.after(), State.APPLIED, "applied", one.notes()));
+    }
+
     /** Whether the last applied change of this subject left it with this value. */
     boolean isLast(String subject, String value);
 }

@@ -6,38 +6,42 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the changes of this node in {@code changes.jsonl}, one JSON object a line. An entry is updated by appending a
- * line with the same number. Refusals and clients' changes of topics have bounds of their own, so that a tool that repeats
- * itself pushes out no change of an operator. No line has a secret in clear; those of earlier releases are written
+ * line with the same number. {@link KeptLines} bounds it.
+ * No line has a secret in clear; those of earlier releases are written
  * again without them. Owned by the reconfiguration thread; any thread may call {@link #entries} and {@link #reached}.
  */
 final class ChangeJournal {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.node.internal.ChangeJournal");
     private static final String FILE = "changes.jsonl";
-    private static final int KEPT = 1000;
-    private static final long KEPT_CHARS_OF_CHANGES = 6L << 20;
-    private static final long KEPT_CHARS_OF_REFUSALS = 4L << 20;
-    private static final int KEPT_OF_TOPIC_CLIENTS = 500;
-    private static final long KEPT_CHARS_OF_TOPIC_CLIENTS = 2L << 20;
+    private static final long FLUSH_DELAY_MS = 100;
 
     private final JournalFile file;
     private final JournalSeal seal;
-    private final TreeMap<Long, JournalLine> lines = new TreeMap<>();
-    private volatile List<JournalEntry> entries = List.of();
+    private final KeptLines kept = new KeptLines();
+    private final NavigableMap<Long, JournalLine> lines = kept.byNumber();
+    private final AtomicLong version = new AtomicLong();
+    private volatile Snapshot snapshot = new Snapshot(-1, List.of());
     private volatile long offset = -1;
+    private volatile Reconfiguration.@Nullable Scheduler flusher;
+    private boolean isFlushDue;
     private boolean isToBeRewritten;
-    private long charsSinceForgetting;
+
+    /** A reader makes it, so that a burst of entries does not copy the journal for each. */
+    private record Snapshot(long version, List<JournalEntry> entries) {}
 
     private ChangeJournal(Path home) {
         this.file = new JournalFile(home.resolve(FILE));
@@ -55,8 +59,12 @@ final class ChangeJournal {
                     journal.file.path(),
                     fault);
         }
-        journal.publishSnapshot();
         return journal;
+    }
+
+    /** From now on, the entries that are not of the node's settings share a flush, which follows them shortly. */
+    void flushLaterOn(Reconfiguration.Scheduler thread) {
+        flusher = thread;
     }
 
     private void load() throws IOException {
@@ -66,7 +74,6 @@ final class ChangeJournal {
         } catch (NoSuchFileException first) {
             return;
         }
-        forgetOldest();
         if (!isWhole || isToBeRewritten || file.isLong()) {
             file.replace(lines.values());
         }
@@ -80,12 +87,7 @@ final class ChangeJournal {
                 isToBeRewritten = true;
                 line = read.hasAbridgedResult() ? line.withoutReason() : line;
             }
-            line = line.abridged();
-            lines.put(line.entry().number(), line);
-            charsSinceForgetting += line.chars();
-            if (lines.size() > JournalFile.MAX_LINES || charsSinceForgetting > KEPT_CHARS_OF_REFUSALS) {
-                forgetOldest();
-            }
+            kept.put(line.abridged());
         } catch (IllegalArgumentException | JsonProcessingException broken) {
             LOGGER.warn(
                     "skipping an invalid line in the journal of changes: file={} line={}",
@@ -97,7 +99,13 @@ final class ChangeJournal {
 
     /** Returns all changes, newest first. */
     List<JournalEntry> entries() {
-        return entries;
+        long present = version.get();
+        Snapshot last = snapshot;
+        if (last.version() != present) {
+            last = new Snapshot(present, shown(List.copyOf(lines.values())));
+            snapshot = last;
+        }
+        return last.entries();
     }
 
     /** Notes how far the node has read the metadata log, for the entries that follow. */
@@ -137,7 +145,7 @@ final class ChangeJournal {
                 .orElse(-1L);
     }
 
-    /** Adds a change, or replaces the one with its number. Flushes the file, and returns the line without secrets. */
+    /** Adds a change, or replaces the one with its number. Writes it, and returns the line without secrets. */
     JournalLine put(JournalLine whole) {
         EntryContext context = line(whole.entry().number())
                 .map(earlier -> earlier.entry().context())
@@ -151,9 +159,8 @@ final class ChangeJournal {
     }
 
     private JournalLine keep(JournalLine line) {
-        lines.put(line.entry().number(), line);
-        forgetOldest();
-        publishSnapshot();
+        kept.put(line);
+        version.incrementAndGet();
         write(line);
         return line;
     }
@@ -169,6 +176,16 @@ final class ChangeJournal {
                     fault);
             return;
         }
+        Reconfiguration.Scheduler thread = flusher;
+        if (thread == null || line.entry().isOfSettings()) {
+            flush();
+        } else if (!isFlushDue) {
+            isFlushDue = true;
+            thread.later(FLUSH_DELAY_MS, () -> {
+                isFlushDue = false;
+                flush();
+            });
+        }
         if (file.isLong()) {
             try {
                 file.replace(lines.values());
@@ -178,37 +195,34 @@ final class ChangeJournal {
         }
     }
 
-    private void forgetOldest() {
-        forgetOldest(JournalLine::isRefusal, KEPT, KEPT_CHARS_OF_REFUSALS);
-        forgetOldest(line -> line.entry().isOfTopicClient(), KEPT_OF_TOPIC_CLIENTS, KEPT_CHARS_OF_TOPIC_CLIENTS);
-        forgetOldest(line -> !line.isRefusal() && !line.entry().isOfTopicClient(), KEPT, KEPT_CHARS_OF_CHANGES);
-        charsSinceForgetting = 0;
-    }
-
-    /** The newest of a kind always stays, and with it the next number. An undo is newer than what it has undone. */
-    private void forgetOldest(Predicate<JournalLine> isOfKind, int maxCount, long maxChars) {
-        int count = 0;
-        long chars = 0;
-        for (Iterator<JournalLine> each = lines.descendingMap().values().iterator(); each.hasNext(); ) {
-            JournalLine line = each.next();
-            if (isOfKind.test(line)) {
-                count++;
-                chars += line.chars();
-                if (count > maxCount || (count > 1 && chars > maxChars)) {
-                    each.remove();
-                }
-            }
+    void flush() {
+        try {
+            file.flush();
+        } catch (IOException fault) {
+            LOGGER.warn("the journal of changes cannot be flushed: file={}", file.path(), fault);
         }
     }
 
-    private void publishSnapshot() {
+    /** The oldest and the newest entry of a command or client say how many are dropped. */
+    private static List<JournalEntry> shown(List<JournalLine> oldestFirst) {
         Map<Long, Long> undoneBy = new HashMap<>();
-        lines.values().stream()
-                .filter(JournalLine::isApplied)
-                .forEach(
-                        line -> undoneBy.putIfAbsent(line.undoes(), line.entry().number()));
-        entries = lines.descendingMap().values().stream()
-                .map(line -> line.shown(undoneBy.getOrDefault(line.entry().number(), -1L)))
-                .toList();
+        Map<String, Long> dropped = new HashMap<>();
+        for (JournalLine line : oldestFirst) {
+            if (line.isApplied()) {
+                undoneBy.putIfAbsent(line.undoes(), line.entry().number());
+            }
+            if (KeptLines.dropped(line) > 0) {
+                dropped.merge(KeptLines.series(line), KeptLines.dropped(line), Long::sum);
+            }
+        }
+        List<JournalEntry> entries = new ArrayList<>();
+        for (int at = oldestFirst.size() - 1; at >= 0; at--) {
+            JournalLine line = oldestFirst.get(at);
+            Long ofSeries = dropped.isEmpty() ? null : dropped.remove(KeptLines.series(line));
+            entries.add(line.shown(
+                    undoneBy.getOrDefault(line.entry().number(), -1L),
+                    ofSeries == null ? KeptLines.dropped(line) : ofSeries));
+        }
+        return Collections.unmodifiableList(entries);
     }
 }

@@ -16,7 +16,9 @@ import org.apache.kafka.common.utils.Utils;
 
 /** The lines of {@code changes.jsonl}. Holds one at a time in memory. Owned by the reconfiguration thread. */
 final class JournalFile {
-    static final int MAX_LINES = 3500;
+    /** About twice what {@link KeptLines} can hold. */
+    static final int MAX_LINES = 20_000;
+
     static final long MAX_BYTES = 32L << 20;
 
     /** Earlier releases wrote refusals as long as their requests. */
@@ -25,6 +27,8 @@ final class JournalFile {
     private final Path file;
     private long lines;
     private long bytes;
+    private long bytesOfKept;
+    private boolean isUnflushed;
 
     JournalFile(Path file) {
         this.file = file;
@@ -67,10 +71,10 @@ final class JournalFile {
 
     /** Whether the file is due for {@link #replace}. */
     boolean isLong() {
-        return lines > MAX_LINES || bytes > MAX_BYTES;
+        return lines > MAX_LINES || bytes > Math.max(MAX_BYTES, bytesOfKept + bytesOfKept / 2);
     }
 
-    /** Flushes the file before it returns. */
+    /** The line then survives the process, but a power failure only after {@link #flush}. */
     void append(JournalLine line) throws IOException {
         ByteBuffer text = ByteBuffer.wrap(counted(line));
         try (FileChannel channel = FileChannel.open(
@@ -78,7 +82,14 @@ final class JournalFile {
             while (text.hasRemaining()) {
                 channel.write(text);
             }
-            channel.force(true);
+        }
+        isUnflushed = true;
+    }
+
+    void flush() throws IOException {
+        if (isUnflushed) {
+            isUnflushed = false;
+            Utils.flushFileIfExists(file);
         }
     }
 
@@ -94,6 +105,7 @@ final class JournalFile {
         }
         Utils.flushFileIfExists(next);
         Utils.atomicMoveWithFallback(next, file);
+        bytesOfKept = bytes;
     }
 
     private byte[] counted(JournalLine line) {

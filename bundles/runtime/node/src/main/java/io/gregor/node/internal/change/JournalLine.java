@@ -69,11 +69,12 @@ record JournalLine(JournalEntry entry, long undoes, String sealed, @Nullable Own
                 + entry.result().length()
                 + chars(entry.before())
                 + chars(entry.after())
+                + chars(entry.context().notes())
                 + sealed.length()
                 + (ownLists == null ? 0 : chars(ownLists.before()) + chars(ownLists.after()));
     }
 
-    private static long chars(Map<String, String> values) {
+    static long chars(Map<String, String> values) {
         long chars = 0;
         for (Map.Entry<String, String> one : values.entrySet()) {
             chars += CHARS_PER_KEY + one.getKey().length() + one.getValue().length();
@@ -142,9 +143,15 @@ record JournalLine(JournalEntry entry, long undoes, String sealed, @Nullable Own
         return new JournalLine(entry.with(context), undoes, sealed, ownLists);
     }
 
-    /** Returns the entry for display. Its result names the change that it undoes and the change that undid it. */
-    JournalEntry shown(long undoneBy) {
+    /**
+     * Returns the entry for display. Its result names the change that it undoes and the change that undid it.
+     *
+     * @param dropped how many older entries of its command or client the journal no longer has
+     */
+    JournalEntry shown(long undoneBy, long dropped) {
+        String whose = entry.isOfTopicClient() ? "principal" : "command";
         String result = entry.result()
+                + (dropped == 0 ? "" : "; the journal has dropped older changes=" + dropped + " of this " + whose)
                 + (undoes < 0 ? "" : "; takes back " + undoes)
                 + (undoneBy < 0 ? "" : "; taken back by " + undoneBy);
         return entry.with(entry.state(), result).with(entry.context().withUndo(undoes, undoneBy));

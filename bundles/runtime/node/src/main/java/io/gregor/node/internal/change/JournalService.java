@@ -11,11 +11,13 @@ final class JournalService implements Journal {
     private final ChangeJournal journal;
     private final ChangeReports reports;
     private final ReconfigurationThread thread;
+    private final WaitingClientChanges ofClients;
 
     JournalService(ChangeJournal journal, ChangeReports reports, ReconfigurationThread thread) {
         this.journal = journal;
         this.reports = reports;
         this.thread = thread;
+        this.ofClients = new WaitingClientChanges(reports, thread::soon);
     }
 
     @Override
@@ -57,7 +59,12 @@ final class JournalService implements Journal {
             long undoes,
             List<String> uncovered) {
         return CompletableFuture.supplyAsync(
-                () -> reports.recordUndoable(who, source, before, after, undoes, uncovered), thread::soon);
+                () -> reports.recordUndoable(who, source, before, after, undoes, uncovered, Map.of()), thread::soon);
+    }
+
+    @Override
+    public void addOfClient(String who, String source, List<ClientChange> changes) {
+        ofClients.add(who, source, changes);
     }
 
     @Override

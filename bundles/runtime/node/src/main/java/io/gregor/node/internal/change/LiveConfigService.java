@@ -65,6 +65,7 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
         journal = ChangeJournal.open(config.home());
         ownStore = new ControllerStore(config, thread);
         reports = new ChangeReports(journal, thread, Time.SYSTEM::milliseconds);
+        journal.flushLaterOn(thread);
         journalService = new JournalService(journal, reports, thread);
         reconfiguration = new Reconfiguration(values, reports, ownStore, thread);
     }
@@ -268,6 +269,7 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
     @Override
     public void close() {
         isClosed = true;
+        thread.soon(journal::flush);
         thread.close(reconfiguration::close);
         unfinished.forEach(outcome -> ChangeReports.ended(outcome, Reconfiguration.STOPPED));
     }

@@ -25,12 +25,12 @@ class JournalBoundsTest {
 
     @Test
     void aLongFileOfRefusalsOpensWithTheChangeBeforeThem() throws IOException {
-        write(10_000, number -> line(number, number == 1 ? "applied" : "refused: no", SMALL));
+        write(30_000, number -> line(number, number == 1 ? "applied" : "refused: no", SMALL));
 
         ChangeJournal journal = ChangeJournal.open(home);
 
         assertThat(journal.lastApplied()).contains(line(1, "applied", SMALL));
-        assertThat(journal.nextNumber()).isEqualTo(10_001);
+        assertThat(journal.nextNumber()).isEqualTo(30_001);
         assertThat(Files.readAllLines(file())).hasSize(1001);
         assertThat(ChangeJournal.open(home).entries()).isEqualTo(journal.entries());
     }
