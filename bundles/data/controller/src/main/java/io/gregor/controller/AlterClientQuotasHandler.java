@@ -5,7 +5,9 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.request.AsyncResponses;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 import org.apache.kafka.common.requests.AlterClientQuotasResponse;
 import org.osgi.service.component.annotations.Activate;
@@ -29,10 +31,11 @@ public final class AlterClientQuotasHandler implements RequestHandler {
     public void handle(Request request) {
         calls.requireCluster(request, AclOperation.ALTER_CONFIGS);
         AlterClientQuotasRequest body = request.body(AlterClientQuotasRequest.class);
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         AsyncResponses.send(
                 request,
                 calls.controller()
                         .alterClientQuotas(ControllerCalls.context(request), body.entries(), body.validateOnly()),
-                results -> AlterClientQuotasResponse.fromQuotaEntities(results, 0));
+                results -> recorder.apply(AlterClientQuotasResponse.fromQuotaEntities(results, 0)));
     }
 }

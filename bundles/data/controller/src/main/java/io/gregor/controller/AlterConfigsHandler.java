@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
 import org.apache.kafka.common.message.AlterConfigsResponseData;
@@ -63,10 +64,11 @@ public final class AlterConfigsHandler implements RequestHandler {
             resource.configs().forEach(config -> settings.put(config.name(), config.value()));
             changes.add(resource.resourceType(), resource.resourceName(), settings);
         });
+        UnaryOperator<AbstractResponse> recorder = alteration.calls().recorder(request);
         AsyncResponses.send(
                 request,
                 alteration.alter(request, changes, data.validateOnly(), new Replacing(request, data.validateOnly())),
-                AlterConfigsHandler::response);
+                outcomes -> recorder.apply(response(outcomes)));
     }
 
     private static AbstractResponse response(List<ConfigChanges.Outcome> outcomes) {

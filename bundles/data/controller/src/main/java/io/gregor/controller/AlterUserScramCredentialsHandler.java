@@ -5,7 +5,9 @@ import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.request.AsyncResponses;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AlterUserScramCredentialsRequest;
 import org.apache.kafka.common.requests.AlterUserScramCredentialsResponse;
 import org.osgi.service.component.annotations.Activate;
@@ -29,9 +31,10 @@ public final class AlterUserScramCredentialsHandler implements RequestHandler {
     public void handle(Request request) {
         calls.requireCluster(request, AclOperation.ALTER);
         AlterUserScramCredentialsRequest body = request.body(AlterUserScramCredentialsRequest.class);
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         AsyncResponses.send(
                 request,
                 calls.controller().alterUserScramCredentials(ControllerCalls.context(request), body.data()),
-                AlterUserScramCredentialsResponse::new);
+                results -> recorder.apply(new AlterUserScramCredentialsResponse(results)));
     }
 }

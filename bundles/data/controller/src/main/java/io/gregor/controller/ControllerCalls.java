@@ -2,18 +2,24 @@ package io.gregor.controller;
 
 import io.gregor.api.Request;
 import io.gregor.controller.internal.ForwardedContext;
+import io.gregor.internal.change.Journal;
 import io.gregor.internal.dispatch.Authorization;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.quota.ClientQuotas;
 import io.gregor.internal.request.Metered;
+import io.gregor.shared.journal.ClientRequest;
 import io.gregor.shared.request.AsyncResponses;
+import io.gregor.shared.secrets.PluginKeys;
 import io.gregor.shared.security.TokenRequests;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
@@ -46,6 +52,15 @@ public final class ControllerCalls {
             cardinality = ReferenceCardinality.OPTIONAL,
             policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ClientQuotas quotas;
+
+    @Reference(
+            target = "(role=controller)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ServedMetadata metadata;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Journal journal;
 
     private final Controller controller;
     private final Authorization authorization;
@@ -100,6 +115,23 @@ public final class ControllerCalls {
         return current == null
                 ? ControllerMutationQuota.UNBOUNDED_CONTROLLER_MUTATION_QUOTA
                 : current.mutations(request.context(), strictSince);
+    }
+
+    /**
+     * Returns what passes a response on, and records in the journal what its request has changed. A broker records the
+     * requests that it forwards. Call it before the change begins, because it keeps the previous values.
+     */
+    UnaryOperator<AbstractResponse> recorder(Request request) {
+        ServedMetadata served = metadata;
+        if (served == null || isForwarded(request)) {
+            return UnaryOperator.identity();
+        }
+        ClientRequest sent =
+                new ClientRequest(request, request.body(AbstractRequest.class), served.image(), authorization);
+        return response -> {
+            sent.record(journal, sent.changes(response, served.image(), PluginKeys.NONE));
+            return response;
+        };
     }
 
     /** Whether a broker forwarded the request, and so has already run the broker-side checks. */

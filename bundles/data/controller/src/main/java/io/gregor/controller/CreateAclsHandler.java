@@ -12,9 +12,11 @@ import io.gregor.shared.request.AsyncResponses;
 import io.gregor.shared.security.PrincipalSpelling;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreateAclsResponseData;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.CreateAclsResponse;
 import org.apache.kafka.server.authorizer.AclCreateResult;
@@ -53,11 +55,13 @@ public final class CreateAclsHandler implements RequestHandler {
         Authorizer authorizer = changes.authorizer();
         AclCreations creations =
                 AclCreations.of(request.body(CreateAclsRequest.class).aclCreations());
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         AsyncResponses.send(
                 request,
                 waiting.count(AclChanges.all(authorizer.createAcls(request.context(), creations.valid()))
                         .thenCompose(results -> whenApplied(creations, results))),
-                results -> new CreateAclsResponse(new CreateAclsResponseData().setResults(creations.results(results))));
+                results -> recorder.apply(
+                        new CreateAclsResponse(new CreateAclsResponseData().setResults(creations.results(results)))));
     }
 
     private CompletionStage<List<AclCreateResult>> whenApplied(AclCreations creations, List<AclCreateResult> results) {

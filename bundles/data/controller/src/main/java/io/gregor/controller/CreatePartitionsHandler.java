@@ -8,12 +8,14 @@ import io.gregor.internal.node.Configurations;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreatePartitionsRequest;
 import org.apache.kafka.common.requests.CreatePartitionsResponse;
 import org.apache.kafka.common.resource.ResourceType;
@@ -50,6 +52,7 @@ public final class CreatePartitionsHandler implements RequestHandler {
                 .filter(topic -> alterable.contains(topic.name()))
                 .toList();
         ControllerMutationQuota quota = calls.mutations(request, STRICT_QUOTA);
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         ControllerCalls.respondWithQuota(
                 request,
                 quota,
@@ -58,8 +61,8 @@ public final class CreatePartitionsHandler implements RequestHandler {
                                 ControllerCalls.context(request, data.timeoutMs(), quota),
                                 allowed,
                                 data.validateOnly()),
-                created -> new CreatePartitionsResponse(
-                        new CreatePartitionsResponseData().setResults(withRefused(created, names, alterable))));
+                created -> recorder.apply(new CreatePartitionsResponse(
+                        new CreatePartitionsResponseData().setResults(withRefused(created, names, alterable)))));
     }
 
     private static List<CreatePartitionsTopicResult> withRefused(

@@ -10,6 +10,7 @@ import io.gregor.internal.node.Configurations;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.internals.Topic;
@@ -17,6 +18,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -54,6 +56,7 @@ public final class CreateTopicsHandler implements RequestHandler {
         CreateTopicsRequestData allowed = data.duplicate();
         allowed.topics().removeIf(topic -> !creatable.contains(topic.name()));
         ControllerMutationQuota quota = calls.mutations(request, STRICT_QUOTA);
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         ControllerCalls.respondWithQuota(
                 request,
                 quota,
@@ -62,7 +65,7 @@ public final class CreateTopicsHandler implements RequestHandler {
                         allowed,
                         describable(request.context(), names.once()),
                         ControllerCalls.isForwarded(request)),
-                created -> new CreateTopicsResponse(withRefused(created, names, creatable)));
+                created -> recorder.apply(new CreateTopicsResponse(withRefused(created, names, creatable))));
     }
 
     private CompletableFuture<CreateTopicsResponseData> create(

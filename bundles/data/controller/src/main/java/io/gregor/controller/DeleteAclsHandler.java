@@ -12,9 +12,11 @@ import io.gregor.shared.request.AsyncResponses;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.message.DeleteAclsResponseData;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DeleteAclsRequest;
 import org.apache.kafka.common.requests.DeleteAclsResponse;
 import org.apache.kafka.server.authorizer.AclDeleteResult;
@@ -52,17 +54,18 @@ public final class DeleteAclsHandler implements RequestHandler {
         Authorizer authorizer = changes.authorizer();
         DeleteAclsRequest asked = request.body(DeleteAclsRequest.class);
         AclDeletions deletions = new AclDeletions(asked.filters());
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         AsyncResponses.send(
                 request,
                 waiting.count(AclChanges.all(authorizer.deleteAcls(request.context(), deletions.filters()))
                         .thenApply(deletions::results)
                         .thenCompose(this::whenApplied)),
-                results -> new DeleteAclsResponse(
+                results -> recorder.apply(new DeleteAclsResponse(
                         new DeleteAclsResponseData()
                                 .setFilterResults(results.stream()
                                         .map(DeleteAclsResponse::filterResult)
                                         .toList()),
-                        asked.version()));
+                        asked.version())));
     }
 
     private CompletionStage<List<AclDeleteResult>> whenApplied(List<AclDeleteResult> results) {

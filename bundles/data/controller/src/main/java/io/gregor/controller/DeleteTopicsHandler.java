@@ -8,11 +8,13 @@ import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.Configurations;
 import io.gregor.internal.node.NodeConfig;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TopicDeletionDisabledException;
 import org.apache.kafka.common.message.DeleteTopicsResponseData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResultCollection;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DeleteTopicsRequest;
 import org.apache.kafka.common.requests.DeleteTopicsResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -57,12 +59,13 @@ public final class DeleteTopicsHandler implements RequestHandler {
                 calls.controller(),
                 ControllerCalls.context(request, body.data().timeoutMs(), quota),
                 names -> rights(request.context(), names));
+        UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         ControllerCalls.respondWithQuota(
                 request,
                 quota,
                 deletion.delete(body.data()),
-                results -> new DeleteTopicsResponse(new DeleteTopicsResponseData()
-                        .setResponses(new DeletableTopicResultCollection(results.iterator()))));
+                results -> recorder.apply(new DeleteTopicsResponse(new DeleteTopicsResponseData()
+                        .setResponses(new DeletableTopicResultCollection(results.iterator())))));
     }
 
     private TopicDeletion.Rights rights(RequestContext client, Set<String> names) {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
@@ -61,10 +62,11 @@ public final class IncrementalAlterConfigsHandler implements RequestHandler {
             }
         });
         changes.validate(resource -> settings(resource).forEach(SettingChange::checkedType));
+        UnaryOperator<AbstractResponse> recorder = alteration.calls().recorder(request);
         AsyncResponses.send(
                 request,
                 alteration.alter(request, changes, data.validateOnly(), new Incremental(request, data.validateOnly())),
-                outcomes -> response(outcomes, loggers));
+                outcomes -> recorder.apply(response(outcomes, loggers)));
     }
 
     private static List<SettingChange> settings(AlterConfigsResource resource) {

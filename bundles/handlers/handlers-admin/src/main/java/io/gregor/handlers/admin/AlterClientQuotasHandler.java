@@ -2,6 +2,7 @@ package io.gregor.handlers.admin;
 
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
+import io.gregor.handlers.admin.journal.RecordedForwarding;
 import io.gregor.internal.broker.Forwarding;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -14,7 +15,7 @@ import org.osgi.service.component.annotations.Reference;
 @ServesApi(api_key = 49, api_brief = true)
 public final class AlterClientQuotasHandler extends ForwardedHandler {
     @Activate
-    public AlterClientQuotasHandler(@Reference Forwarding forwarding) {
+    public AlterClientQuotasHandler(@Reference(service = RecordedForwarding.class) Forwarding forwarding) {
         super(forwarding);
     }
 }

@@ -8,6 +8,7 @@ import io.gregor.handlers.admin.internal.ConfigKey;
 import io.gregor.handlers.admin.internal.ConfigsRequest;
 import io.gregor.handlers.admin.internal.Refusal;
 import io.gregor.handlers.admin.internal.ResourceChange;
+import io.gregor.handlers.admin.journal.RecordedForwarding;
 import io.gregor.handlers.admin.plugin.PluginTopics;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.change.LiveConfig;
@@ -57,7 +58,7 @@ public final class ConfigAlteration {
     public ConfigAlteration(
             @Reference NodeConfig config,
             @Reference(target = "(role=broker)") Authorization authorization,
-            @Reference Forwarding forwarding,
+            @Reference(service = RecordedForwarding.class) Forwarding forwarding,
             @Reference LiveConfig live,
             @Reference LogLevels levels,
             @Reference PluginTopics plugins) {
@@ -98,7 +99,6 @@ public final class ConfigAlteration {
             var stored = plugins.alter(
                     request,
                     ofPlugins.stream().map(body::change).toList(),
-                    body.isDryRun(),
                     topics -> store(request, body, body.withTopics(topics)));
             ofPlugins.forEach(
                     resource -> outcomes.put(resource, stored.thenApply(errors -> error(errors, body, resource))));

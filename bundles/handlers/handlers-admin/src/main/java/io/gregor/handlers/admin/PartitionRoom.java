@@ -2,6 +2,7 @@ package io.gregor.handlers.admin;
 
 import io.gregor.api.Request;
 import io.gregor.handlers.admin.internal.NewPartitions;
+import io.gregor.handlers.admin.journal.RecordedForwarding;
 import io.gregor.internal.broker.Forwarding;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
@@ -27,7 +28,7 @@ public final class PartitionRoom {
     @Activate
     public PartitionRoom(
             @Reference NodeConfig node,
-            @Reference Forwarding forwarding,
+            @Reference(service = RecordedForwarding.class) Forwarding forwarding,
             @Reference(target = "(role=broker)") ServedMetadata metadata,
             @Reference(target = "(role=broker)") Authorization authorization,
             @Reference Logs logs) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.gregor.handlers.admin.plugin.PluginTopics;
 import io.gregor.handlers.admin.plugin.TopicDefinitions;
-import io.gregor.handlers.admin.plugin.TopicJudge;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
@@ -192,10 +191,7 @@ class ConfigAlterationTest {
                 live,
                 levels,
                 new PluginTopics(
-                        new TopicDefinitions(),
-                        new TopicJudge(new TopicDefinitions()),
-                        Fake.of(ServedMetadata.class, Map.of()),
-                        new FakeAuthorization()));
+                        new TopicDefinitions(), Fake.of(ServedMetadata.class, Map.of()), new FakeAuthorization()));
     }
 
     private AbstractResponse response(AbstractRequest body) {

@@ -8,13 +8,11 @@ import io.gregor.handlers.admin.internal.Refusal;
 import io.gregor.handlers.admin.internal.ResourceChange;
 import io.gregor.handlers.admin.plugin.TopicCheck.Kind;
 import io.gregor.internal.broker.Forwarding;
-import io.gregor.internal.change.Journal;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.shared.admin.SettingChange;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,12 +34,9 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
-import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.image.MetadataImage;
-import org.apache.kafka.image.TopicImage;
 import org.apache.kafka.raft.RaftManager;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +66,7 @@ public final class PluginTopics {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable RaftManager<ApiMessageAndVersion> raft;
 
-    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile @Nullable Journal journal;
-
-    private final TopicJournal recorded = new TopicJournal(() -> journal);
     private final TopicDefinitions definitions;
-    private final TopicJudge judge;
     private final ServedMetadata metadata;
     private final Authorization authorization;
     private final CheckThreads threads = new CheckThreads(CHECK_LIMIT_MS);
@@ -84,11 +74,9 @@ public final class PluginTopics {
     @Activate
     public PluginTopics(
             @Reference TopicDefinitions definitions,
-            @Reference TopicJudge judge,
             @Reference(target = "(role=broker)") ServedMetadata metadata,
             @Reference(target = "(role=broker)") Authorization authorization) {
         this.definitions = definitions;
-        this.judge = judge;
         this.metadata = metadata;
         this.authorization = authorization;
     }
@@ -112,7 +100,6 @@ public final class PluginTopics {
     public CompletableFuture<Map<ConfigKey, ApiError>> alter(
             Request request,
             List<ResourceChange> changes,
-            boolean isDryRun,
             Function<Map<String, List<SettingChange>>, CompletableFuture<Map<ConfigKey, ApiError>>> store) {
         Map<ConfigKey, ApiError> errors = new HashMap<>();
         Map<String, List<SettingChange>> allowed = new HashMap<>();
@@ -133,56 +120,13 @@ public final class PluginTopics {
                 if (checked.passed().isEmpty()) {
                     return CompletableFuture.completedFuture(Map.of());
                 }
-                MetadataImage before = metadata.image();
-                return store.apply(checked.passed()).thenCompose(stored -> {
-                    List<TopicJudge.Change> made = new ArrayList<>();
-                    stored.forEach((topic, error) -> {
-                        if (error.isSuccess()
-                                && !isDryRun
-                                && !isOfShell(request, requireNonNull(allowed.get(topic.name())))) {
-                            made.add(change(
-                                    before,
-                                    topic.name(),
-                                    requireNonNull(checked.passed().get(topic.name())),
-                                    kind));
-                        }
-                    });
+                return store.apply(checked.passed()).thenApply(stored -> {
                     errors.putAll(stored);
-                    return record(request.context(), made).thenApply(done -> stale(allowed, stored));
+                    return stale(allowed, stored);
                 });
             });
         }
         return open.thenApply(givenUp -> errors);
-    }
-
-    /** The shell records its changes itself, with the name of its user. */
-    private static boolean isOfShell(Request request, List<SettingChange> settings) {
-        return request.context().fromPrivilegedListener
-                && settings.stream().anyMatch(one -> one.key().equals(PluginTopicChanges.EXPECTED));
-    }
-
-    /** Describes a stored change. The controller has accepted it only if the topic still had the values that were checked. */
-    private static TopicJudge.Change change(
-            MetadataImage image, String topic, List<SettingChange> forwarded, Kind kind) {
-        Map<String, String> before = PluginTopicConfigs.of(image, topic);
-        Map<String, @Nullable String> values = new HashMap<>();
-        forwarded.stream()
-                .filter(one -> PluginTopicConfigs.isOfPlugin(one.key()))
-                .forEach(one -> values.put(one.key(), one.value()));
-        return new TopicJudge.Change(topic, before, PluginTopicChanges.after(before, values, kind == Kind.REPLACE));
-    }
-
-    /** Kafka's protocol has no place for a warning, so only the journal and the log say what the changes uncover. */
-    private CompletableFuture<Void> record(RequestContext client, List<TopicJudge.Change> made) {
-        return judge.uncovered(made).thenAccept(lines -> {
-            for (int i = 0; i < made.size(); i++) {
-                TopicJudge.Change change = made.get(i);
-                TopicImage known = metadata.image().topics().getTopic(change.topic());
-                if (known != null) {
-                    recorded.add(client, known, change, definitions.keys(), lines.get(i));
-                }
-            }
-        });
     }
 
     private static Map<String, List<SettingChange>> stale(

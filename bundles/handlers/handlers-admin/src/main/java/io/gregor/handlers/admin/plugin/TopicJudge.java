@@ -26,7 +26,7 @@ public final class TopicJudge implements TopicProtection {
     private final CheckThreads threads;
 
     /** The keys of plugins on a topic, before and after. Immutable. */
-    record Change(String topic, Map<String, String> before, Map<String, String> after) {}
+    public record Change(String topic, Map<String, String> before, Map<String, String> after) {}
 
     @Activate
     public TopicJudge(@Reference TopicDefinitions definitions) {
@@ -50,7 +50,7 @@ public final class TopicJudge implements TopicProtection {
     }
 
     /** Yields the lines of each change, in their order. */
-    CompletableFuture<List<List<String>>> uncovered(List<Change> changes) {
+    public CompletableFuture<List<List<String>>> uncovered(List<Change> changes) {
         List<List<String>> late = changes.stream()
                 .map(change -> mayUncover(change)
                         ? List.of(UNJUDGED + "the plugins have not judged it in time")

@@ -7,10 +7,11 @@ import io.gregor.api.TopicSettings;
 import io.gregor.handlers.admin.internal.ConfigKey;
 import io.gregor.handlers.admin.internal.ResourceChange;
 import io.gregor.internal.broker.Forwarding;
-import io.gregor.internal.change.Journal;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.shared.admin.SettingChange;
+import io.gregor.shared.journal.ClientRequest;
+import io.gregor.shared.journal.MadeChange;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.testing.Fake;
@@ -23,7 +24,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
@@ -41,6 +44,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.CreateTopicsRequest;
 import org.apache.kafka.common.requests.CreateTopicsResponse;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
+import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
@@ -60,10 +64,7 @@ class PluginTopicsTest {
     private final List<Long> asked = new CopyOnWriteArrayList<>();
     private volatile MetadataImage image = image(Map.of());
     private final PluginTopics topics = new PluginTopics(
-            definitions,
-            new TopicJudge(definitions),
-            Fake.of(ServedMetadata.class, (proxy, method, arguments) -> image),
-            authorization);
+            definitions, Fake.of(ServedMetadata.class, (proxy, method, arguments) -> image), authorization);
     private Supplier<ApiError> controller = () -> ApiError.NONE;
 
     @AfterEach
@@ -114,30 +115,31 @@ class PluginTopicsTest {
     }
 
     @Test
-    void aStoredChangeIsRecordedWithoutItsSecretsAndAFloodIsCounted() {
-        List<List<Object>> entries = new CopyOnWriteArrayList<>();
-        CompletableFuture<Long> written = new CompletableFuture<>();
-        topics.journal = Fake.of(Journal.class, (proxy, method, arguments) -> {
-            entries.add(List.of(arguments));
-            return written;
-        });
+    void aStoredChangeIsRecordedWithoutItsSecretsAndAsEarlierReleasesDid() {
         plugin(1, values -> {});
         image = image(Map.of(KEY, "x"));
 
-        set(KEY, "x");
-        alter(SettingChange.set(KEY, "y"), SettingChange.set(PIN, "hunter2"));
-
-        assertThat(entries)
+        assertThat(recorded(Map.of(KEY, "x"))).isEmpty();
+        assertThat(recorded(Map.of(KEY, "y", PIN, "hunter2", "flush.ms", "5")))
                 .singleElement()
-                .asString()
-                .contains("User:", "admin", "topic/orders/" + KEY + "=x", KEY + "=y", PIN + "=[hidden]");
+                .satisfies(made -> assertThat(made.toString())
+                        .contains("topic/orders/" + KEY + "=x", KEY + "=y", PIN + "=[hidden]", "flush.ms=5")
+                        .doesNotContain("hunter2"))
+                .matches(MadeChange::isOfPluginsKeys);
+    }
 
-        for (int i = 1; i < 600; i++) {
-            set(KEY, "y");
-        }
-        int waiting = entries.size();
-        written.complete(1L);
-        assertThat(entries.get(waiting)).asString().contains("lacks changes=" + (600 - waiting));
+    private List<MadeChange> recorded(Map<String, String> values) {
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, "orders");
+        List<AlterConfigOp> settings = values.entrySet().stream()
+                .map(one -> new AlterConfigOp(new ConfigEntry(one.getKey(), one.getValue()), OpType.SET))
+                .toList();
+        var body = new IncrementalAlterConfigsRequest.Builder(List.of(resource), Map.of(resource, settings), false)
+                .build();
+        return new ClientRequest(new FakeRequest(body), body, image, authorization)
+                .changes(
+                        new IncrementalAlterConfigsResponse(0, Map.of(resource, ApiError.NONE)),
+                        image,
+                        definitions.keys());
     }
 
     @Test
@@ -254,7 +256,7 @@ class PluginTopicsTest {
     private ApiError alter(SettingChange... changes) {
         FakeRequest request = new FakeRequest(
                 new IncrementalAlterConfigsRequest(new IncrementalAlterConfigsRequestData(), (short) 1));
-        return topics.alter(request, List.of(new ResourceChange(ORDERS, List.of(changes))), false, checked -> {
+        return topics.alter(request, List.of(new ResourceChange(ORDERS, List.of(changes))), checked -> {
                     forwarded.addAll(checked.values());
                     return CompletableFuture.completedFuture(Map.of(ORDERS, controller.get()));
                 })
