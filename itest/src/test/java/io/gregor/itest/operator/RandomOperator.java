@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** Draws steps from all subjects, and has each subject check the nodes after every step. */
 final class RandomOperator implements AutoCloseable {
     private static final int STEPS_PER_REPORT = 50;
+    private static final int CLIENT_PERCENT = Integer.getInteger("gregor.operator.clients", 15);
 
     private final long seed;
     private final boolean hasPlugins;
@@ -23,6 +24,7 @@ final class RandomOperator implements AutoCloseable {
     private final Masks masks;
     private final int filePercent;
     private final StateFiles stateFiles;
+    private final AdminClients clients;
     private final Site site;
     private final Machines machines;
     private final FileEdits files;
@@ -58,6 +60,7 @@ final class RandomOperator implements AutoCloseable {
                 new HiddenEdits()));
         masks = new Masks(site, new Dice(Long.rotateLeft(seed, Integer.SIZE)));
         stateFiles = new StateFiles(site, changes, open, new Dice(seed * seed), this::follow);
+        clients = new AdminClients(site, new Dice(31 * seed + 1));
         if (hasPlugins) {
             subjects.add(new ServedPlugins(plugins));
         }
@@ -90,6 +93,10 @@ final class RandomOperator implements AutoCloseable {
                     take(lots(masks.steps().stream()), masks.dice(), ++number);
                 } else if (site.down().isEmpty() && stateFiles.dice().inPercent(filePercent)) {
                     take(lots(stateFiles.steps().stream()), stateFiles.dice(), ++number);
+                } else if (entrances == null
+                        && !site.running().isEmpty()
+                        && clients.dice().inPercent(CLIENT_PERCENT)) {
+                    take(lots(clients.steps().stream()), clients.dice(), ++number);
                 } else if (hasPlugins && plugins.dice().oneIn(2)) {
                     take(pluginLots, plugins.dice(), ++number);
                 } else {
@@ -169,7 +176,7 @@ final class RandomOperator implements AutoCloseable {
 
                 step=%d has failed: %s
 
-                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d
+                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d -Dgregor.operator.clients=%d
                 """
                 .formatted(
                         site.script().text(),
@@ -181,7 +188,8 @@ final class RandomOperator implements AutoCloseable {
                         step,
                         hasPlugins,
                         maskPercent,
-                        filePercent);
+                        filePercent,
+                        CLIENT_PERCENT);
     }
 
     @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Finds the faults that need several of an operator's steps in a row. The properties {@code gregor.operator.nodes},
  * {@code gregor.operator.seed}, {@code gregor.operator.steps}, {@code gregor.operator.plugins},
- * {@code gregor.operator.masks} and {@code gregor.operator.files} choose another run.
+ * {@code gregor.operator.masks}, {@code gregor.operator.files} and {@code gregor.operator.clients} choose another run.
  */
 class RandomOperatorIT {
     static Stream<Arguments> runs() {
