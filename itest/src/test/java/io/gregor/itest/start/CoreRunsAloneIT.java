@@ -72,8 +72,19 @@ class CoreRunsAloneIT {
                                 .offset())
                         .isZero();
             }
+            assertUndoLeadsBackToTheBeginning(node);
             assertThat(node.loggedErrors()).isEmpty();
         }
+    }
+
+    private static void assertUndoLeadsBackToTheBeginning(GregorProcess node) {
+        assertThat(node.shell("change:undo").output()).contains("; run plugin:remove Hello");
+        succeed(node, "plugin:remove Hello");
+
+        assertThat(succeed(node, "change:undo")).contains("set num.network.threads=6");
+        assertThat(succeed(node, "change:undo")).contains("set listener EXTERNAL");
+        assertThat(node.shell("change:undo").output()).contains("there is no change to undo");
+        assertThat(succeed(node, "listener:list")).doesNotContain("EXTERNAL");
     }
 
     @Test

@@ -103,7 +103,8 @@ public final class FakeLiveConfig implements LiveConfig {
     }
 
     @Override
-    public CompletableFuture<Outcome> undo(long number, String who, String source, boolean isDryRun) {
+    public CompletableFuture<Outcome> undo(
+            long number, String who, String source, boolean isDryRun, Map<String, String> notes) {
         throw Fake.unexpected("undo");
     }
 }

@@ -30,7 +30,8 @@ public final class TrialsOfLastRun {
                     /* before= */ begun.after(),
                     /* after= */ begun.before(),
                     Journal.State.APPLIED,
-                    "applied, trial ended: the node stopped");
+                    "applied, trial ended: the node stopped",
+                    begun.context().notes());
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.gregor.internal.change;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How an entry of the journal relates to others, and to the command behind it. Immutable.
@@ -17,6 +19,9 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
 
     /** The id of the command that has made the entry. All its entries share it, on any node. */
     public static final String ACTION = "action";
+
+    /** Within an {@link #ACTION} that runs other commands, such as {@code state:apply}, the id of one of those. */
+    public static final String STEP = "step";
 
     /** What the entry is about, such as {@code quota}. */
     public static final String KIND = "kind";
@@ -51,18 +56,35 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
     /** The id of the rollout that this one takes back. */
     public static final String UNDONE_ROLLOUT = "undoneRollout";
 
-    /** For an applied file, the number of its first step in this node's journal. */
+    /** For an applied file, the number of its first step in this node's journal. Only release 0.4 reads it. */
     public static final String FIRST_STEP = "firstStep";
 
-    /** For an applied file, its steps in the journals of other nodes, such as {@code 7@2 4@3}. */
+    /** For an applied file, its steps in the journals of other nodes, such as {@code 7@2 4@3}. Only release 0.4 reads it. */
     public static final String OTHER_STEPS = "otherSteps";
 
     /** The warnings about the clients that the change has locked out, one a line. */
     public static final String LOCKED_OUT = "lockedOut";
 
+    /** Returns the notes that name a command; none if its id is null, as in a call from release 0.4. */
+    public static Map<String, String> ofAction(@Nullable String action) {
+        return action == null ? Map.of() : Map.of(ACTION, action);
+    }
+
+    /** Returns the notes of both, and for the same name those of the second. */
+    public static Map<String, String> merged(Map<String, String> first, Map<String, String> second) {
+        Map<String, String> all = new HashMap<>(first);
+        all.putAll(second);
+        return Map.copyOf(all);
+    }
+
     /** Returns a note, or an empty text. */
     public String note(String name) {
         return notes.getOrDefault(name, "");
+    }
+
+    /** The id of the very command that has made the entry: its {@link #STEP}, or else its {@link #ACTION}. May be empty. */
+    public String command() {
+        return notes.getOrDefault(STEP, note(ACTION));
     }
 
     /** Returns a rollout's note for each of its files. */
@@ -76,6 +98,11 @@ public record EntryContext(long undoes, long undoneBy, long offset, Map<String, 
 
     public EntryContext at(long next) {
         return new EntryContext(undoes, undoneBy, next, notes);
+    }
+
+    /** The same with further notes. */
+    public EntryContext plus(Map<String, String> more) {
+        return with(merged(notes, more));
     }
 
     public EntryContext with(Map<String, String> next) {

@@ -52,7 +52,7 @@ public interface Journal {
         add(who, source, before, after, state, result);
     }
 
-    /** Gives a recorded change its {@link EntryContext#notes}. */
+    /** Adds to the {@link EntryContext#notes} of a recorded change. */
     default void annotate(long number, Map<String, String> notes) {}
 
     /**
@@ -68,7 +68,19 @@ public interface Journal {
             Map<String, String> after,
             long undoes,
             List<String> uncovered) {
-        add(who, source, before, after, State.APPLIED, "applied");
+        return addUndoable(who, source, before, after, undoes, uncovered, Map.of());
+    }
+
+    /** The same with its {@link EntryContext#notes}. */
+    default CompletableFuture<Long> addUndoable(
+            String who,
+            String source,
+            Map<String, String> before,
+            Map<String, String> after,
+            long undoes,
+            List<String> uncovered,
+            Map<String, String> notes) {
+        add(who, source, before, after, State.APPLIED, "applied", notes);
         return CompletableFuture.completedFuture(-1L);
     }
 

@@ -95,8 +95,10 @@ public interface LiveConfig {
      *
      * @param number a {@link JournalEntry#number}, or -1 for the last change of settings that was applied and not
      *     undone; only changes of settings can be undone
+     * @param notes the {@link EntryContext#notes} of the undo's own entry
      */
-    CompletableFuture<Outcome> undo(long number, String who, String source, boolean isDryRun);
+    CompletableFuture<Outcome> undo(
+            long number, String who, String source, boolean isDryRun, Map<String, String> notes);
 
     /** Whether values apply to this node only, or are the default of the cluster. */
     enum Scope {
@@ -111,8 +113,26 @@ public interface LiveConfig {
      * @param source the source of the change: {@code admin} or {@code shell}
      * @param values the new value of each key, null to delete it
      * @param isDryRun whether the change is only prepared and validated, not stored
+     * @param notes the {@link EntryContext#notes} of its entry in the journal
      */
-    record Proposal(String who, String source, Scope scope, Map<String, @Nullable String> values, boolean isDryRun) {}
+    record Proposal(
+            String who,
+            String source,
+            Scope scope,
+            Map<String, @Nullable String> values,
+            boolean isDryRun,
+            Map<String, String> notes) {
+        /** A change that no command has made. */
+        public Proposal(
+                String who, String source, Scope scope, Map<String, @Nullable String> values, boolean isDryRun) {
+            this(who, source, scope, values, isDryRun, Map.of());
+        }
+
+        /** The same request with other values. */
+        public Proposal with(Map<String, @Nullable String> others) {
+            return new Proposal(who, source, scope, others, isDryRun, notes);
+        }
+    }
 
     /**
      * Stores a prepared change in the metadata log, or only validates it. The future completes with the controller's

@@ -1,6 +1,7 @@
 package io.gregor.internal.rollout;
 
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a rollout. Immutable.
@@ -13,6 +14,7 @@ import java.util.Set;
  * @param hasControllers whether nodes that are only controllers take part
  * @param allowsIdle whether the first node may pass without traffic
  * @param isDryRun whether the nodes only check the change
+ * @param action the id of the command, for the journal; null from release 0.4
  */
 public record RolloutTerms(
         String who,
@@ -22,9 +24,24 @@ public record RolloutTerms(
         Set<Integer> skipped,
         boolean hasControllers,
         boolean allowsIdle,
-        boolean isDryRun) {
+        boolean isDryRun,
+        @Nullable String action) {
+    /** Terms that name no command. */
+    public RolloutTerms(
+            String who,
+            long durationMs,
+            double errorPercent,
+            double latencyFactor,
+            Set<Integer> skipped,
+            boolean hasControllers,
+            boolean allowsIdle,
+            boolean isDryRun) {
+        this(who, durationMs, errorPercent, latencyFactor, skipped, hasControllers, allowsIdle, isDryRun, null);
+    }
+
     /** The same for a change that needs no evidence. */
     public RolloutTerms allowingIdle() {
-        return new RolloutTerms(who, durationMs, errorPercent, latencyFactor, skipped, hasControllers, true, isDryRun);
+        return new RolloutTerms(
+                who, durationMs, errorPercent, latencyFactor, skipped, hasControllers, true, isDryRun, action);
     }
 }

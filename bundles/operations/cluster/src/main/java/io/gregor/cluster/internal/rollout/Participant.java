@@ -5,6 +5,7 @@ import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.recorded.Revision;
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.rollout.Candidate;
 import java.util.HashMap;
 import java.util.List;
@@ -160,7 +161,13 @@ final class Participant {
             }
             part = null;
             status = status.ended(text);
-            journal.add(own.who(), status, own.candidate().notes());
+            // Only in this entry, because release 0.4 takes each entry with notes for an end.
+            journal.add(
+                    own.who(),
+                    status,
+                    EntryContext.merged(
+                            own.candidate().notes(),
+                            EntryContext.ofAction(own.offer().terms().action())));
             host.later(GUARD_LINGER_MS, own.removeGuard());
             afterEnd.forEach(Runnable::run);
         }

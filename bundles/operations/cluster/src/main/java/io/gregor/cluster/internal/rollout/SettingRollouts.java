@@ -1,5 +1,6 @@
 package io.gregor.cluster.internal.rollout;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
@@ -70,7 +71,7 @@ public final class SettingRollouts implements RolloutKind {
 
     @Override
     public Candidate prepare(Change change, RolloutTerms terms) {
-        Defaults defaults = new Defaults(new TreeMap<>(change.content()), terms.who());
+        Defaults defaults = new Defaults(new TreeMap<>(change.content()), terms);
         defaults.store(true);
         return defaults;
     }
@@ -78,14 +79,14 @@ public final class SettingRollouts implements RolloutKind {
     /** The values on one node. Immutable. */
     private final class Defaults implements Candidate {
         private final Map<String, String> values;
-        private final String who;
+        private final RolloutTerms terms;
         private final NodeConfig before = live.current();
         private final Map<String, String> ofCluster = live.stored(Scope.CLUSTER);
         private final Map<String, String> ofNode = live.stored(Scope.NODE);
 
-        Defaults(Map<String, String> values, String who) {
+        Defaults(Map<String, String> values, RolloutTerms terms) {
             this.values = values;
-            this.who = who;
+            this.terms = terms;
         }
 
         @Override
@@ -157,8 +158,13 @@ public final class SettingRollouts implements RolloutKind {
         private void store(boolean isDryRun) {
             Map<String, @Nullable String> proposed = new TreeMap<>();
             values.forEach(proposed::put);
-            ApiError error = live.change(
-                            new LiveConfig.Proposal(who, RolloutJournal.SOURCE, Scope.CLUSTER, proposed, isDryRun))
+            ApiError error = live.change(new LiveConfig.Proposal(
+                            terms.who(),
+                            RolloutJournal.SOURCE,
+                            Scope.CLUSTER,
+                            proposed,
+                            isDryRun,
+                            EntryContext.ofAction(terms.action())))
                     .join()
                     .error();
             if (!isDryRun && error.is(Errors.REQUEST_TIMED_OUT)) {

@@ -201,7 +201,12 @@ public final class NodeUpdates implements ClusterUpdates, PeerOperation, StatusS
             return Last.refused(step.id(), "a rollout is in progress; wait for it, or end it with rollout:abort");
         }
         Updates.Order order = new Updates.Order(
-                step.who(), Duration.ofMillis(step.watchMs()), step.dryRun(), step.errorPercent(), step.byRestart());
+                step.who(),
+                Duration.ofMillis(step.watchMs()),
+                step.dryRun(),
+                step.errorPercent(),
+                step.byRestart(),
+                step.action());
         Updates.Run run = step.distribution().isEmpty()
                 ? updates.undo(order)
                 : updates.apply(Path.of(step.distribution()), order);

@@ -25,6 +25,7 @@ record UpdateCall(@Nullable Step begin, @Nullable RestartCall restart, boolean u
      * @param watchMs how long the node watches its new handlers
      * @param errorPercent how many of their requests may fail; null from a leading node that runs 0.1
      * @param byRestart whether the node only stores the release for its next start
+     * @param action the id of the command, for the journal; null from a leading node that runs 0.4
      */
     record Step(
             String id,
@@ -34,7 +35,8 @@ record UpdateCall(@Nullable Step begin, @Nullable RestartCall restart, boolean u
             long watchMs,
             boolean dryRun,
             @Nullable Double errorPercent,
-            boolean byRestart) {}
+            boolean byRestart,
+            @Nullable String action) {}
 
     /**
      * Immutable.

@@ -4,6 +4,7 @@ import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.RolloutNodes;
 import io.gregor.cluster.internal.judge.Watch;
 import io.gregor.cluster.internal.update.RestartFile.Position;
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.rollout.ClusterUpdates.End;
 import io.gregor.internal.rollout.ClusterUpdates.Restarts;
@@ -136,7 +137,10 @@ record UpdateLeader(UpdateCalls calls, UpdateProgress progress, RestartFile file
                             Map.of(SUBJECT, was),
                             Map.of(SUBJECT, target.isEmpty() ? was : target),
                             state,
-                            result);
+                            result,
+                            EntryContext.merged(
+                                    EntryContext.ofAction(order.terms().action()),
+                                    Map.of(EntryContext.KIND, "release")));
         } catch (IllegalStateException stopping) {
             LOGGER.warn("the journal lacks an update of the cluster: reason={}", stopping.getMessage());
         }

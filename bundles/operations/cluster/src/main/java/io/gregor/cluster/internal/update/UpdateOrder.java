@@ -58,6 +58,7 @@ record UpdateOrder(Kind kind, String distribution, RolloutTerms terms, Restarts 
                 watchMs,
                 isDryRun,
                 errorPercent,
-                isByRestart);
+                isByRestart,
+                terms.action());
     }
 }

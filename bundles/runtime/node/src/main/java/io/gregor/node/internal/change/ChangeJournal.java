@@ -145,9 +145,9 @@ final class ChangeJournal {
         return keep(seal.close(whole).abridged().with(context));
     }
 
-    /** Gives a change its notes, if the journal still has it. */
+    /** Adds to the notes of a change, if the journal still has it. */
     void annotate(long number, Map<String, String> notes) {
-        line(number).ifPresent(line -> keep(line.with(line.entry().context().with(notes))));
+        line(number).ifPresent(line -> keep(line.with(line.entry().context().plus(notes))));
     }
 
     private JournalLine keep(JournalLine line) {

@@ -140,7 +140,8 @@ final class ChangeReports {
             Map<String, String> before,
             Map<String, String> after,
             long undoes,
-            List<String> uncovered) {
+            List<String> uncovered,
+            Map<String, String> notes) {
         long number = journal.nextNumber();
         uncovered.forEach(line -> LOGGER.warn(
                 "a change uncovers records: change={} subject={} who={} source={}: {}",
@@ -163,7 +164,8 @@ final class ChangeReports {
                                         .map(line -> "; warning: " + line)
                                         .collect(Collectors.joining()),
                         false,
-                        State.APPLIED),
+                        State.APPLIED,
+                        EntryContext.NONE.with(notes)),
                 undoes));
         return number;
     }

@@ -55,9 +55,10 @@ final class JournalService implements Journal {
             Map<String, String> before,
             Map<String, String> after,
             long undoes,
-            List<String> uncovered) {
+            List<String> uncovered,
+            Map<String, String> notes) {
         return CompletableFuture.supplyAsync(
-                () -> reports.recordUndoable(who, source, before, after, undoes, uncovered), thread::soon);
+                () -> reports.recordUndoable(who, source, before, after, undoes, uncovered, notes), thread::soon);
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
             return passRecord(store).thenApply(error -> new Outcome(error, -1, CompletableFuture.completedFuture("")));
         }
         Map<String, @Nullable String> copy = Collections.unmodifiableMap(settings);
-        Proposal own = new Proposal(proposal.who(), proposal.source(), proposal.scope(), copy, proposal.isDryRun());
+        Proposal own = proposal.with(copy);
         return submit(outcome -> reconfiguration.propose(new PendingChange(own, store, -1, outcome)));
     }
 
@@ -141,8 +141,9 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
     }
 
     @Override
-    public CompletableFuture<Outcome> undo(long number, String who, String source, boolean isDryRun) {
-        return submit(outcome -> reconfiguration.undo(number, who, source, isDryRun, outcome));
+    public CompletableFuture<Outcome> undo(
+            long number, String who, String source, boolean isDryRun, Map<String, String> notes) {
+        return submit(outcome -> reconfiguration.undo(number, who, source, isDryRun, notes, outcome));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gregor.node.internal.change;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Outcome;
@@ -228,7 +229,8 @@ final class PendingChange {
                                 recorded(effect().after()),
                                 result,
                                 true,
-                                outcome),
+                                outcome,
+                                EntryContext.NONE.with(proposal.notes())),
                         undoes,
                         "",
                         outcome == Journal.State.REFUSED ? null : ownLists());

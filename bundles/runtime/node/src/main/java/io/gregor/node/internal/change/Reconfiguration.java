@@ -129,7 +129,13 @@ final class Reconfiguration {
     }
 
     /** Queues the undo of a change; -1 means the last one. */
-    void undo(long number, String who, String source, boolean isDryRun, CompletableFuture<Outcome> outcome) {
+    void undo(
+            long number,
+            String who,
+            String source,
+            boolean isDryRun,
+            Map<String, String> notes,
+            CompletableFuture<Outcome> outcome) {
         waiting.add(new QueuedChange(outcome, () -> {
             ChangeUndo undo = new ChangeUndo(reports.journal(), values.layout(), number);
             JournalLine line = undo.line();
@@ -137,7 +143,7 @@ final class Reconfiguration {
             if (line == null || refused != null) {
                 ChangeReports.ended(outcome, new ApiError(Errors.INVALID_REQUEST, refused));
             } else {
-                Proposal proposal = new Proposal(who, source, line.entry().scope(), undo.values(), isDryRun);
+                Proposal proposal = new Proposal(who, source, line.entry().scope(), undo.values(), isDryRun, notes);
                 begin(new PendingChange(proposal, null, line.entry().number(), outcome));
             }
         }));

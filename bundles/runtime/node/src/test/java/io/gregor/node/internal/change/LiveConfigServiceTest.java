@@ -29,7 +29,7 @@ class LiveConfigServiceTest {
 
         assertStopped(live.change(PROPOSAL));
         assertStopped(live.change(PROPOSAL, CompletableFuture::new));
-        assertStopped(live.undo(-1, "alice", "shell", false));
+        assertStopped(live.undo(-1, "alice", "shell", false, Map.of()));
     }
 
     @Test

@@ -94,7 +94,7 @@ final class ReconfigurationRig implements Reconfiguration.Scheduler {
 
     CompletableFuture<Outcome> undo(long number) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        soon(() -> reconfiguration.undo(number, "bob", "shell", false, outcome));
+        soon(() -> reconfiguration.undo(number, "bob", "shell", false, Map.of(), outcome));
         return outcome;
     }
 

@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class DeployReport {
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.plugins.internal.DeployReport");
 
+    /** The {@link EntryContext#KIND} of the entries about plugins. */
+    public static final String KIND = "plugin";
+
     private final AtomicReference<@Nullable Journal> journal;
     private final ListingLag lag;
 
@@ -144,7 +147,14 @@ public final class DeployReport {
 
     private void note(
             String who, @Nullable PluginBundle before, @Nullable PluginBundle after, State state, String result) {
-        note(who, who.isEmpty() ? "deploy" : "shell", subject(before), subject(after), state, result);
+        note(
+                who,
+                who.isEmpty() ? "deploy" : "shell",
+                subject(before),
+                subject(after),
+                state,
+                result,
+                Map.of(EntryContext.KIND, KIND));
     }
 
     /** Writes a change into the journal, with the states before and after as text. */
@@ -154,17 +164,18 @@ public final class DeployReport {
             Map<String, String> before,
             Map<String, String> after,
             State state,
-            String result) {
+            String result,
+            Map<String, String> notes) {
         lag.begin();
         Journal there = journal.get();
         if (there != null) {
-            Map<String, String> notes = Stream.concat(before.keySet().stream(), after.keySet().stream())
+            Map<String, String> cause = Stream.concat(before.keySet().stream(), after.keySet().stream())
                     .flatMap(subject -> Stream.ofNullable(rollouts.get(subject)))
                     .filter(rollout -> !rollout.isEmpty())
                     .findFirst()
                     .map(rollout -> Map.of(EntryContext.ROLLOUT, rollout))
                     .orElse(Map.of());
-            there.add(who, source, before, after, state, result, notes);
+            there.add(who, source, before, after, state, result, EntryContext.merged(notes, cause));
         }
     }
 

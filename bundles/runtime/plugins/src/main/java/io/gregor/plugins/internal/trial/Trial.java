@@ -1,14 +1,18 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Trial {
     private static final double MS_PER_SECOND = 1e3;
 
+    private final String id = UUID.randomUUID().toString();
     private final PluginBundle plugin;
     private final Path copy;
     private final Terms terms;
@@ -61,6 +66,11 @@ final class Trial {
     /** The shell user who started the trial. */
     String who() {
         return who;
+    }
+
+    /** The notes of its entries in the journal. A trial has an id of its own, because another command or the node may end it. */
+    Map<String, String> notes() {
+        return Map.of(EntryContext.ACTION, id, EntryContext.KIND, DeployReport.KIND);
     }
 
     TrialRules rules() {

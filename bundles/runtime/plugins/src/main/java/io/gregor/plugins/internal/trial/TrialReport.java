@@ -38,7 +38,14 @@ final class TrialReport {
                 trial.plugin(),
                 shown(previous),
                 Figure.line(trial.limits()));
-        report.note(trial.who(), SHELL, without(trial, previous), with(trial, previous), State.ON_TRIAL, "applied");
+        report.note(
+                trial.who(),
+                SHELL,
+                without(trial, previous),
+                with(trial, previous),
+                State.ON_TRIAL,
+                "applied",
+                trial.notes());
         return new Outcome(
                 true,
                 "on trial: plugin=" + trial.plugin() + " share=" + trial.terms().sharePercent() + "% former="
@@ -59,7 +66,8 @@ final class TrialReport {
                 with(trial, previous),
                 without(trial, previous),
                 State.APPLIED,
-                "applied, taken out: " + fault + "; " + metrics(trial));
+                "applied, taken out: " + fault + "; " + metrics(trial),
+                trial.notes());
     }
 
     /** Reports that the plugin now serves all connections. */
@@ -75,7 +83,8 @@ final class TrialReport {
                 with(trial, previous),
                 Map.of(subject(trial), trial.plugin().version()),
                 State.APPLIED,
-                "applied, kept: " + metrics(trial));
+                "applied, kept: " + metrics(trial),
+                trial.notes());
         return new Outcome(
                 true, "kept: plugin=" + trial.plugin() + " instead=" + shown(previous) + " " + metrics(trial));
     }
@@ -97,7 +106,8 @@ final class TrialReport {
                 with(trial, previous),
                 without(trial, previous),
                 State.APPLIED,
-                "applied, trial ended: " + metrics(trial));
+                "applied, trial ended: " + metrics(trial),
+                trial.notes());
         return new Outcome(
                 true, "trial ended: plugin=" + trial.plugin() + " now=" + shown(previous) + " " + metrics(trial));
     }

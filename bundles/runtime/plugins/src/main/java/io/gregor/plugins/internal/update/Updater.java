@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.update;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.node.Role;
@@ -277,6 +278,8 @@ public final class Updater implements Updates {
                         Map.of(SUBJECT, before.version().toString()),
                         Map.of(SUBJECT, after.version().toString()),
                         state,
-                        result);
+                        result,
+                        EntryContext.merged(
+                                EntryContext.ofAction(order.action()), Map.of(EntryContext.KIND, "release")));
     }
 }

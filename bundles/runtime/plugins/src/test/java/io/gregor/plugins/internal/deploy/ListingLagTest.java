@@ -18,7 +18,7 @@ class ListingLagTest {
         DeployReport report = new DeployReport(new AtomicReference<>(), lag);
         lag.awaitEnd();
 
-        report.note("", "deploy", Map.of(), Map.of(), Journal.State.REFUSED, "refused");
+        report.note("", "deploy", Map.of(), Map.of(), Journal.State.REFUSED, "refused", Map.of());
         Thread reader = new Thread(lag::awaitEnd);
         reader.start();
         await().untilAsserted(() -> assertThat(reader.getState()).isEqualTo(Thread.State.TIMED_WAITING));

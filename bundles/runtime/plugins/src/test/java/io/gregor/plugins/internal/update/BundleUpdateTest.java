@@ -181,7 +181,7 @@ class BundleUpdateTest {
         failTenPercentAt(1_000);
         failTenPercentAt(6_000);
 
-        run(new Order("alice", ORDER.watch(), false, 20.0, false));
+        run(new Order("alice", ORDER.watch(), false, 20.0, false, null));
 
         assertThat(node.events).contains("commit");
     }

@@ -74,7 +74,7 @@ class UpdaterTest {
                         "bundles/80/handlers",
                         "bundles/95/shell")));
 
-        Outcome outcome = apply(new Order("alice", Duration.ZERO, true, null, true))
+        Outcome outcome = apply(new Order("alice", Duration.ZERO, true, null, true, null))
                 .outcome()
                 .join();
 
@@ -88,7 +88,7 @@ class UpdaterTest {
         Folders.protect(Files.write(node.next.directory().resolve("lib/jars.txt"), List.of("lib/launcher")));
         Files.delete(node.next.jar("bundles/95/shell"));
 
-        assertThat(apply(new Order("alice", Duration.ZERO, true, null, true))
+        assertThat(apply(new Order("alice", Duration.ZERO, true, null, true, null))
                         .outcome()
                         .join()
                         .isDone())
@@ -110,7 +110,7 @@ class UpdaterTest {
     @Test
     void releaseThatIsStoredForARestartCanBeTakenBack() {
         assertThat(updater.unstage()).isCompleted();
-        apply(new Order("alice", Duration.ZERO, false, null, true));
+        apply(new Order("alice", Duration.ZERO, false, null, true, null));
         assertThat(node.home.resolve("updates/next")).exists();
 
         assertThat(updater.unstage()).isCompleted();

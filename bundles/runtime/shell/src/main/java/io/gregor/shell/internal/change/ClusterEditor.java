@@ -59,7 +59,13 @@ public final class ClusterEditor {
     public void note(Caller caller, Subjects made) {
         Optional.ofNullable(journal).ifPresent(open -> {
             var unused = open.addUndoable(
-                    caller.user(), caller.source(), made.before(), made.after(), Subjects.NONE, List.of());
+                    caller.user(),
+                    caller.source(),
+                    made.before(),
+                    made.after(),
+                    Subjects.NONE,
+                    List.of(),
+                    made.notes(caller));
         });
     }
 
@@ -106,7 +112,8 @@ public final class ClusterEditor {
                     edit.subjects().before(),
                     edit.subjects().after(),
                     Journal.State.OTHER,
-                    "unknown: " + unknown.getMessage());
+                    "unknown: " + unknown.getMessage(),
+                    edit.subjects().notes(caller));
             throw unknown;
         }
         Subjects made = stored.subjects();
@@ -117,7 +124,13 @@ public final class ClusterEditor {
                 brokers.await(image -> edit.isSeen(made, image));
             } finally {
                 number = open.addUndoable(
-                                caller.user(), caller.source(), made.before(), made.after(), undoes, edit.uncovered())
+                                caller.user(),
+                                caller.source(),
+                                made.before(),
+                                made.after(),
+                                undoes,
+                                edit.uncovered(),
+                                made.notes(caller))
                         .completeOnTimeout(Subjects.NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS)
                         .join();
             }

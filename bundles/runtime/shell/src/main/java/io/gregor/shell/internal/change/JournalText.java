@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Formats the values of this node's changes. Immutable.
@@ -16,6 +18,18 @@ import java.util.TreeSet;
  * @param entries the changes, newest first
  */
 public record JournalText(List<JournalEntry> entries) {
+
+    private static final Pattern NAMED_TOPIC = Pattern.compile("\\btopic ([\\w.-]+)");
+
+    /** Returns the {@code topics} note for a plugin's summary, in which the API gives the words {@code topic NAME} that meaning. */
+    public static String topicsIn(String summary) {
+        return NAMED_TOPIC
+                .matcher(summary)
+                .results()
+                .map(topic -> topic.group(1))
+                .distinct()
+                .collect(Collectors.joining(","));
+    }
 
     /** Shows the stored values or plugin versions before and after a change; empty for an unknown number. */
     public Preview values(long number) {

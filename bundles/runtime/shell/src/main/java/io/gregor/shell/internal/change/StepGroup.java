@@ -1,21 +1,24 @@
 package io.gregor.shell.internal.change;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * The changes that one command has made in steps. Each is an ordinary change in the journal. One more entry follows
- * them and names them in its result, so that they are undone together, also after a restart. Immutable.
+ * them with the id of the same command, so that they are undone together, also after a restart. Immutable.
  *
- * @param entry the entry that names them
+ * @param entry the entry that follows them
  * @param open the steps that are not undone, newest first
  */
 public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
-    private static final String RESULT = "applied stepwise, as changes ";
-    private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    /** The {@link EntryContext#KIND} of the entry that follows the steps. */
+    public static final String KIND = "stepwise";
+
+    /** How the result of that entry begins. Release 0.4 finds the steps by it. */
+    public static final String RESULT = "applied stepwise, as changes ";
 
     /** The result of the entry for these changes. */
     public static String result(List<Long> steps) {
@@ -30,13 +33,13 @@ public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
      */
     public static Optional<StepGroup> of(List<JournalEntry> journal, long number) {
         return journal.stream()
-                .filter(entry -> !steps(entry).isEmpty())
-                .filter(entry -> entry.number() == number || names(entry, number))
+                .filter(StepGroup::isGroup)
+                .filter(entry -> entry.number() == number || hasStep(journal, entry, number))
                 .findFirst()
                 .map(entry -> new StepGroup(
                         entry,
                         journal.stream()
-                                .filter(step -> names(entry, step.number()) && isOpen(step))
+                                .filter(step -> isStep(entry, step) && isOpen(step))
                                 .toList()))
                 .or(() -> ofUndo(journal, number));
     }
@@ -56,10 +59,8 @@ public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
     /** Returns the steps that were made or undone together with this one, newest first; none if it is no step. */
     private static List<JournalEntry> siblings(List<JournalEntry> journal, long number) {
         for (JournalEntry entry : journal) {
-            if (names(entry, number)) {
-                return journal.stream()
-                        .filter(step -> names(entry, step.number()))
-                        .toList();
+            if (hasStep(journal, entry, number)) {
+                return journal.stream().filter(step -> isStep(entry, step)).toList();
             }
             if (entry.number() == number && entry.isUndo()) {
                 List<Long> undone = siblings(journal, entry.context().undoes()).stream()
@@ -74,18 +75,19 @@ public record StepGroup(JournalEntry entry, List<JournalEntry> open) {
         return List.of();
     }
 
-    /** Returns the numbers of the steps that an entry names; none if it is no such entry. */
-    public static List<Long> steps(JournalEntry entry) {
-        return entry.isOfSettings() || !entry.result().startsWith(RESULT)
-                ? List.of()
-                : NUMBER.matcher(entry.result())
-                        .results()
-                        .map(number -> Long.valueOf(number.group()))
-                        .toList();
+    private static boolean isGroup(JournalEntry entry) {
+        return entry.context().note(EntryContext.KIND).equals(KIND);
     }
 
-    private static boolean names(JournalEntry entry, long step) {
-        return steps(entry).contains(step);
+    private static boolean hasStep(List<JournalEntry> journal, JournalEntry group, long number) {
+        return isGroup(group) && journal.stream().anyMatch(step -> step.number() == number && isStep(group, step));
+    }
+
+    private static boolean isStep(JournalEntry group, JournalEntry step) {
+        return step.isOfSettings()
+                && step.isApplied()
+                && !group.context().command().isEmpty()
+                && step.context().command().equals(group.context().command());
     }
 
     private static boolean isOpen(JournalEntry entry) {

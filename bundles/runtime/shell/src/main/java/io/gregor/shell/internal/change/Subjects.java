@@ -2,6 +2,7 @@ package io.gregor.shell.internal.change;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shared.text.Printable;
+import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
@@ -66,6 +67,11 @@ public record Subjects(Map<String, String> before, Map<String, String> after) {
         SortedSet<String> names = new TreeSet<>(before.keySet());
         names.addAll(after.keySet());
         return names;
+    }
+
+    /** The notes for the entry in which a caller's command records them. The first part of a subject is its kind. */
+    public Map<String, String> notes(Caller caller) {
+        return isEmpty() ? caller.notes() : caller.notes(parts(names().first()).get(0));
     }
 
     public boolean isEmpty() {

@@ -1,14 +1,18 @@
 package io.gregor.shell.internal.command;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Invoker;
 import io.gregor.shared.text.Printable;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param check throws if the user may not make a change of settings; null for a user who may make any
  * @param directory the working directory of the user's client; empty if it has not told it
  * @param terminal shows a text to a user at a terminal, and tells whether the user agrees; null for any other user
+ * @param notes the {@link EntryContext#notes} that name the user's running command in the journal; empty before one begins
  */
 public record Caller(
         String user,
@@ -35,13 +40,14 @@ public record Caller(
         @Nullable Invoker rights,
         @Nullable Consumer<Proposal> check,
         String directory,
-        @Nullable Predicate<String> terminal) {
+        @Nullable Predicate<String> terminal,
+        Map<String, String> notes) {
     /** The session variable. A command line cannot forge it, because it cannot create a value of this type. */
     private static final String VARIABLE = ".gregor.caller";
 
     /** A user without a working directory. */
     public Caller(String user, String source, @Nullable Invoker rights, @Nullable Consumer<Proposal> check) {
-        this(user, source, rights, check, "", null);
+        this(user, source, rights, check, "", null, Map.of());
     }
 
     /** A user who sees everything. */
@@ -80,12 +86,39 @@ public record Caller(
 
     /** The same user in a working directory. */
     public Caller in(String workingDirectory) {
-        return new Caller(user, source, rights, check, workingDirectory, terminal);
+        return new Caller(user, source, rights, check, workingDirectory, terminal, notes);
     }
 
     /** The same user at a terminal. */
     public Caller askedBy(Predicate<String> question) {
-        return new Caller(user, source, rights, check, directory, question);
+        return new Caller(user, source, rights, check, directory, question, notes);
+    }
+
+    /** The same user, who is asked nothing. */
+    public Caller unasked() {
+        return new Caller(user, source, rights, check, directory, null, notes);
+    }
+
+    /** The same user within a command that has these {@link #notes}, such as one on another node. */
+    public Caller within(Map<String, String> command) {
+        return new Caller(user, source, rights, check, directory, terminal, command);
+    }
+
+    /** The user of a command that begins now. If another command runs it, it is a step of that one. */
+    Caller beginning() {
+        String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+        return within(EntryContext.merged(
+                notes, Map.of(notes.containsKey(EntryContext.ACTION) ? EntryContext.STEP : EntryContext.ACTION, id)));
+    }
+
+    /** The id of the running command, which all its steps share; null before one begins. */
+    public @Nullable String action() {
+        return notes.get(EntryContext.ACTION);
+    }
+
+    /** The notes for an entry of this {@link EntryContext#KIND} that the running command makes. */
+    public Map<String, String> notes(String kind) {
+        return EntryContext.merged(notes, Map.of(EntryContext.KIND, kind));
     }
 
     /** Ends the command if a user at a terminal does not accept these warnings. */

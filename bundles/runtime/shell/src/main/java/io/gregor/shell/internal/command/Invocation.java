@@ -13,14 +13,14 @@ public final class Invocation extends ParsedArguments {
     private final PrintStream console;
 
     /**
-     * Creates an invocation.
+     * Creates an invocation, and gives it the id by which the journal knows its changes.
      *
      * @param output where the result will go
      * @param console where progress goes; another stream if the result is JSON
      */
     public Invocation(ParsedArguments words, Caller caller, PrintStream output, PrintStream console) {
         super(words);
-        this.caller = caller;
+        this.caller = caller.beginning();
         this.output = output;
         this.console = console;
     }

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.config;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerConfig;
 import io.gregor.internal.change.LiveConfig;
@@ -231,16 +232,25 @@ public final class ChangeSubmitter {
         long number = new ChangeProgress(Invocation.nowhere(), () -> "", PROGRESS)
                 .finish(
                         live().change(new Proposal(
-                                caller.user(), caller.source(), LiveConfig.Scope.CLUSTER, values, isDryRun)),
+                                caller.user(),
+                                caller.source(),
+                                LiveConfig.Scope.CLUSTER,
+                                values,
+                                isDryRun,
+                                EntryContext.merged(caller.notes(), notes))),
                         isDryRun);
-        Optional.ofNullable(journal).ifPresent(open -> open.annotate(number, notes));
+
         return isDryRun
                 ? "dry run: it can be done, nothing was changed"
                 : "changed on all nodes; change:undo " + number + " takes it back";
     }
 
-    /** Undoes a change. */
-    public Details undo(Invocation call, long number) {
+    /**
+     * Undoes a change.
+     *
+     * @param entries this node's journal, newest first, with the notes that older entries lack
+     */
+    public Details undo(Invocation call, long number, List<JournalEntry> entries) {
         boolean isDryRun = call.has("--dry-run");
         LiveConfig config = live();
         Caller caller = call.caller();
@@ -248,7 +258,7 @@ public final class ChangeSubmitter {
                 .undoValues(number)
                 .join();
         CheckedChanges.checkUndo(caller, journal(), number, restored, isDryRun);
-        Optional<StepGroup> steps = StepGroup.of(journal(), number);
+        Optional<StepGroup> steps = StepGroup.of(entries, number);
         Optional<JournalEntry> entry = steps.map(StepGroup::entry)
                 .or(() ->
                         journal().stream().filter(one -> one.number() == number).findFirst());
@@ -263,7 +273,7 @@ public final class ChangeSubmitter {
         Preview reversed = isDryRun ? new JournalText(journal()).reversed(number) : Preview.none();
         Details result = change(call, isOfClusterListener(restored), restored, restored, () -> changeProgress(call)
                         .until(
-                                config.undo(number, caller.user(), caller.source(), isDryRun),
+                                config.undo(number, caller.user(), caller.source(), isDryRun, caller.notes()),
                                 isDryRun,
                                 made -> isDryRun ? reversed : changed(made)))
                 .withWarnings(ofRegistry)

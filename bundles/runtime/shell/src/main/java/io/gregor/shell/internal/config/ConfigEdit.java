@@ -92,7 +92,8 @@ public final class ConfigEdit {
                 caller.source(),
                 scope,
                 Collections.unmodifiableSortedMap(new TreeMap<>(values)),
-                isDryRun);
+                isDryRun,
+                caller.notes());
     }
 
     /** Returns the edit with what follows from it for this node's listeners. */

@@ -80,7 +80,7 @@ public record StepPlan(Proposal whole, SortedMap<String, List<Integer>> counts) 
                 values.put(key, whole.values().get(key));
             }
         });
-        return new Proposal(whole.who(), whole.source(), whole.scope(), values, whole.isDryRun());
+        return whole.with(values);
     }
 
     private static int last(List<Integer> counts) {

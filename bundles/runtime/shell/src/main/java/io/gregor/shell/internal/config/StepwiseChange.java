@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.config;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
@@ -49,16 +50,26 @@ public record StepwiseChange(LiveConfig live, ChangeProgress progress) {
             if (made.isEmpty()) {
                 throw stopped;
             }
-            journal.add(
-                    whole.who(), whole.source(), before, stored(whole), Journal.State.APPLIED, StepGroup.result(made));
+            record(journal, whole, before, made);
             throw new IllegalArgumentException(
                     "the steps " + plan.text() + " have stopped at " + stored(whole) + ", change:undo " + made.get(0)
                             + " goes back to the start; the next step: " + stopped.getMessage(),
                     stopped);
         }
-        journal.add(whole.who(), whole.source(), before, stored(whole), Journal.State.APPLIED, StepGroup.result(made));
+        record(journal, whole, before, made);
         long number = awaitEntry(made.get(0));
         return ChangeProgress.result(preview, number, false, "change " + number + " applied in steps: " + plan.text());
+    }
+
+    private void record(Journal journal, Proposal whole, Map<String, String> before, List<Long> made) {
+        journal.add(
+                whole.who(),
+                whole.source(),
+                before,
+                stored(whole),
+                Journal.State.APPLIED,
+                StepGroup.result(made),
+                EntryContext.merged(whole.notes(), Map.of(EntryContext.KIND, StepGroup.KIND)));
     }
 
     /** The journal writes an entry later, and an undo that follows this command must find it. */
@@ -92,14 +103,17 @@ public record StepwiseChange(LiveConfig live, ChangeProgress progress) {
         }
         Preview preview = new JournalText(List.of(group.entry())).reversed(number);
         if (isDryRun) {
-            progress.finish(live.undo(group.open().get(0).number(), caller.user(), caller.source(), true), true);
+            progress.finish(
+                    live.undo(group.open().get(0).number(), caller.user(), caller.source(), true, caller.notes()),
+                    true);
             return ChangeProgress.result(
                     preview, null, true, "dry run: its first step can be done, nothing was changed");
         }
         List<Long> made = new ArrayList<>();
         for (JournalEntry step : group.open()) {
             try {
-                made.add(progress.finish(live.undo(step.number(), caller.user(), caller.source(), false), false));
+                made.add(progress.finish(
+                        live.undo(step.number(), caller.user(), caller.source(), false, caller.notes()), false));
             } catch (IllegalArgumentException stopped) {
                 throw made.isEmpty()
                         ? stopped

@@ -28,8 +28,18 @@ public final class Action {
         head = first;
     }
 
+    /** The first entry of a rollout, and the entry that follows the steps of {@code --stepwise}, stand before their steps. */
     void add(ClusterChange step) {
-        steps.add(step);
+        boolean isBeginning =
+                step.equals(head) && kind() != steps.get(0).origin().kind();
+        steps.add(isBeginning ? 0 : steps.size(), step);
+    }
+
+    /** The {@link EntryContext#ACTION}s of its entries. */
+    Stream<String> actionIds() {
+        return steps.stream()
+                .map(step -> step.origin().entry().context().note(EntryContext.ACTION))
+                .filter(id -> !id.isEmpty());
     }
 
     /** Lets one of its steps stand for it. */
@@ -129,6 +139,21 @@ public final class Action {
                 && undoneBy().isEmpty();
     }
 
+    /** Whether a {@code change:undo} without an id stops at it. */
+    public boolean isCandidate() {
+        return isOpen() && !head.origin().isOfClient();
+    }
+
+    /** Whether it has brought back what a node had of a plugin before an earlier action. */
+    boolean reversesDeployment(Action earlier) {
+        return kind() == EntryKind.PLUGIN
+                && earlier.kind() == EntryKind.PLUGIN
+                && head.origin().node().equals(earlier.head.origin().node())
+                && !first().before().equals(entry().after())
+                && first().before().equals(earlier.entry().after())
+                && entry().after().equals(earlier.first().before());
+    }
+
     private boolean isUndo() {
         return takenBack == null ? entry().isUndo() : !takenBack.isUndo();
     }
@@ -170,9 +195,9 @@ public final class Action {
     /** Whether a plugin was rolled out without the notes for an undo, as releases before 0.4 do it. */
     public boolean isKeptWithoutNotes() {
         return entries(EntryKind.ROLLOUT)
-                        .allMatch(one -> one.entry().context().notes().isEmpty())
+                        .allMatch(one -> !one.entry().context().notes().containsKey(EntryContext.PLUGIN))
                 && entries(EntryKind.PLUGIN).findAny().isPresent()
-                && Stream.of("rolled out", "incomplete", "caught up").anyMatch(entry().result()::startsWith);
+                && OlderEntries.isKept(entry());
     }
 
     /** Whether a user of the console may try to take it back. */

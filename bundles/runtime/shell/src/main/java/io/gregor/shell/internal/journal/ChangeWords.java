@@ -75,7 +75,10 @@ public record ChangeWords(JournalEntry entry) {
             case TOPIC ->
                 entry.after().isEmpty()
                         ? "deleted topic " + lastPart(subject)
-                        : values(ChangeWords::lastPart) + " on topic " + lastPart(subject);
+                        : values(ChangeWords::lastPart) + " on topic "
+                                + Subjects.parts(subject).get(1);
+            case SCRAM -> scram(subject);
+            case DELETED_TOPIC -> "deleted topic " + lastPart(subject);
             case NEW_TOPIC -> "created topic " + lastPart(subject);
             case PARTITIONS ->
                 "grew topic " + lastPart(subject) + " to partitions="
@@ -91,6 +94,15 @@ public record ChangeWords(JournalEntry entry) {
             case OTHER ->
                 subject.isEmpty() ? "-" : (subject + " " + entry.after().getOrDefault(subject, "")).strip();
         };
+    }
+
+    private String scram(String subject) {
+        String user = "SCRAM user " + String.join("/", Subjects.parts(subject.substring(subject.indexOf('/') + 1)));
+        if (entry.after().isEmpty()) {
+            return "deleted " + user;
+        }
+        return (entry.before().isEmpty() ? "created " + user + " with " : "changed " + user + " to ")
+                + entry.after().get(subject);
     }
 
     private String plugin(String subject) {

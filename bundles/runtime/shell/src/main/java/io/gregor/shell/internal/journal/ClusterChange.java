@@ -57,6 +57,23 @@ public final class ClusterChange {
         return Collections.min(sightings, Comparator.comparingInt(Sighting::distance));
     }
 
+    /** Gives the entry of its origin a note that the journal lacks. */
+    void note(String name, String value) {
+        Sighting seen = origin();
+        JournalEntry entry = seen.entry();
+        sightings.set(
+                sightings.indexOf(seen),
+                new Sighting(seen.node(), entry.with(entry.context().plus(Map.of(name, value)))));
+    }
+
+    /** Finds a change behind an entry from the log that equals none, because its node has read several at once. */
+    Optional<ClusterChange> causeAmong(List<ClusterChange> all) {
+        Sighting found = origin();
+        return found.isFromLog() && found.entry().isApplied() && found.entry().scope() == Scope.CLUSTER
+                ? all.stream().filter(other -> other.isPartOf(found)).findFirst()
+                : Optional.empty();
+    }
+
     List<Sighting> sightings() {
         return sightings;
     }
@@ -75,7 +92,7 @@ public final class ClusterChange {
     }
 
     /** Whether a node that lacks this change has read it from the log together with others, as that entry. */
-    boolean isPartOf(Sighting found) {
+    private boolean isPartOf(Sighting found) {
         JournalEntry own = origin().entry();
         return !origin().isFromLog()
                 && own.isOfSettings()

@@ -1,58 +1,56 @@
 package io.gregor.shell.internal.journal;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shell.internal.change.StepGroup;
 import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an entry of the journal is about. The stored format tells that by the source and the form of the subjects. */
+/** What an entry of the journal is about. */
 public enum EntryKind {
-    SETTINGS,
-    /** The entry that names the steps of {@code --stepwise}. */
-    STEPWISE,
-    FILE,
-    ROLLOUT,
-    ACL,
-    QUOTA,
-    TOPIC,
-    NEW_TOPIC,
-    PARTITIONS,
+    SETTINGS("settings"),
+    /** The entry that follows the steps of {@code --stepwise}. */
+    STEPWISE(StepGroup.KIND),
+    FILE("file"),
+    ROLLOUT("rollout"),
+    ACL("acl"),
+    QUOTA("quota"),
+    SCRAM("scram"),
+    /** A change of a topic's settings, or its deletion in the shell. */
+    TOPIC("topic"),
+    NEW_TOPIC("new-topic"),
+    /** The deletion of a topic by a Kafka client. */
+    DELETED_TOPIC("deleted-topic"),
+    PARTITIONS("partitions"),
     /** The entry that follows the steps of {@code state:apply}. */
-    STATE,
-    OFFSETS,
-    PLUGIN,
-    CERTIFICATES,
-    RELEASE,
-    OTHER;
+    STATE("state"),
+    OFFSETS("group"),
+    PLUGIN("plugin"),
+    CERTIFICATES("certificates"),
+    RELEASE("release"),
+    OTHER("");
 
+    private static final Map<String, EntryKind> BY_NOTE =
+            Stream.of(values()).collect(Collectors.toUnmodifiableMap(kind -> kind.note, kind -> kind));
+
+    private final String note;
+
+    EntryKind(String note) {
+        this.note = note;
+    }
+
+    /** Settings, reloads and rollouts have no note, because other fields of the entry say it. */
     static EntryKind of(JournalEntry entry) {
         if (entry.isOfSettings()) {
             return SETTINGS;
         }
-        if (!StepGroup.steps(entry).isEmpty()) {
-            return STEPWISE;
-        }
+        String note = entry.context().note(EntryContext.KIND);
         return switch (entry.source()) {
             case JournalEntry.FROM_FILE -> FILE;
             case "rollout" -> ROLLOUT;
-            case "deploy" -> PLUGIN;
-            default -> ofSubject(subject(entry));
-        };
-    }
-
-    private static EntryKind ofSubject(String subject) {
-        return switch (subject.split("[ /]", 2)[0]) {
-            case "acl" -> ACL;
-            case "quota" -> QUOTA;
-            case "topic" -> TOPIC;
-            case "new-topic" -> NEW_TOPIC;
-            case "partitions" -> PARTITIONS;
-            case "state" -> STATE;
-            case "group" -> OFFSETS;
-            case "plugin" -> PLUGIN;
-            case "certificates" -> CERTIFICATES;
-            case "release" -> RELEASE;
-            default -> OTHER;
+            default -> BY_NOTE.getOrDefault(note.isEmpty() ? OlderEntries.kind(entry) : note, OTHER);
         };
     }
 

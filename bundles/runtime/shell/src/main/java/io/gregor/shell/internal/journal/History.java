@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterView.Answer;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.Caller;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -24,6 +25,7 @@ public record History(List<Answer<List<JournalEntry>>> journals, List<ClusterCha
 
     public static History of(List<Answer<List<JournalEntry>>> journals) {
         List<ClusterChange> changes = ClusterChange.of(journals);
+        OlderEntries.complete(changes);
         return new History(journals, changes, ActionFolder.fold(changes));
     }
 
@@ -36,6 +38,15 @@ public record History(List<Answer<List<JournalEntry>>> journals, List<ClusterCha
     public Stream<Found> entries() {
         return actions.stream().flatMap(action -> action.steps().stream()
                 .flatMap(change -> change.sightings().stream().map(entry -> new Found(entry, change, action))));
+    }
+
+    /** This node's entries, newest first, with the notes that older ones lack. */
+    public List<JournalEntry> ownEntries() {
+        return changes.stream()
+                .flatMap(change -> change.local().stream())
+                .map(Sighting::entry)
+                .sorted(Comparator.comparingLong(JournalEntry::number).reversed())
+                .toList();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.journal;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.cluster.ClusterView.Answer;
@@ -74,6 +75,19 @@ public record Sighting(ClusterNode node, JournalEntry entry) {
     /** The first of its subjects, or an empty text. */
     public String subject() {
         return EntryKind.subject(entry);
+    }
+
+    /** The id of the rollout that the entry is about or that has caused it, or an empty text. */
+    public String rollout() {
+        return kind() == EntryKind.ROLLOUT
+                ? subject().split(" ", 2)[0]
+                : entry.context().note(EntryContext.ROLLOUT);
+    }
+
+    /** Whether a Kafka client has made it, of a kind that {@code change:undo} takes back only by its id. */
+    public boolean isOfClient() {
+        return entry.isOfTopicClient()
+                || !entry.context().note(EntryContext.BY_CLIENT).isEmpty();
     }
 
     /** Whether the node has only found the change in the metadata log. */

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.listener;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerConfig;
 import io.gregor.internal.change.LiveConfig;
@@ -234,6 +235,6 @@ public final class CertificateReload {
                         Map.of(subject, after),
                         failures.isEmpty() ? Journal.State.APPLIED : Journal.State.OTHER,
                         failures.isEmpty() ? "applied" : "failed: " + Replies.byBroker(failures),
-                        LockOutWarnings.notes(lockedOut)));
+                        EntryContext.merged(caller.notes("certificates"), LockOutWarnings.notes(lockedOut))));
     }
 }

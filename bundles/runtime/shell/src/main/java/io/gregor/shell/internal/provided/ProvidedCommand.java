@@ -9,6 +9,7 @@ import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Invoker;
 import io.gregor.internal.shell.Need;
 import io.gregor.shared.text.Printable;
+import io.gregor.shell.internal.change.JournalText;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.output.Details;
@@ -186,13 +187,16 @@ record ProvidedCommand(
 
         @Override
         public String changeCluster(Map<String, @Nullable String> values, String summary) {
+            String kept = summary.substring(0, Math.min(LONGEST_SUMMARY, summary.length()));
             return changeNoting(
                     values,
                     Map.of(
                             EntryContext.NEED,
                             need.name(),
                             EntryContext.SUMMARY,
-                            summary.substring(0, Math.min(LONGEST_SUMMARY, summary.length()))));
+                            kept,
+                            EntryContext.TOPICS,
+                            JournalText.topicsIn(summary)));
         }
 
         private String changeNoting(Map<String, @Nullable String> values, Map<String, String> notes) {

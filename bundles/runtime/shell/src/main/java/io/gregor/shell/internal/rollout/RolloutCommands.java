@@ -77,8 +77,7 @@ public final class RolloutCommands implements CommandSet {
 
     /** Runs a rollout and prints its progress. */
     public Details run(Invocation call, String kind, Map<String, String> arguments, boolean hasControllers) {
-        return run(
-                call, kind, arguments, TrialTerms.ofRollout(call, call.caller().user(), hasControllers));
+        return run(call, kind, arguments, TrialTerms.ofRollout(call, call.caller(), hasControllers));
     }
 
     public Details run(Invocation call, String kind, Map<String, String> arguments, RolloutTerms terms) {
@@ -90,7 +89,7 @@ public final class RolloutCommands implements CommandSet {
 
     /** Rolls a change of a plugin out without watching the nodes. */
     public Details runAtOnce(Invocation call, Map<String, String> change, boolean hasControllers) {
-        RolloutTerms typed = TrialTerms.ofRollout(call, call.caller().user(), false);
+        RolloutTerms typed = TrialTerms.ofRollout(call, call.caller(), false);
         return run(
                 call,
                 RolloutKind.PLUGIN,
@@ -103,7 +102,8 @@ public final class RolloutCommands implements CommandSet {
                         typed.skipped(),
                         hasControllers,
                         true,
-                        typed.isDryRun()));
+                        typed.isDryRun(),
+                        typed.action()));
     }
 
     /** Starts what goes from node to node, and prints the lines that it reports. */

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.rollout;
 import io.gregor.internal.plugin.Plugins.Terms;
 import io.gregor.internal.rollout.RolloutTerms;
 import io.gregor.rules.Durations;
+import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.ParsedArguments;
 import java.time.Duration;
 import java.util.Locale;
@@ -47,18 +48,19 @@ public final class TrialTerms {
     }
 
     /** Parses the options of a rollout, whose limits are those of a trial. */
-    public static RolloutTerms ofRollout(ParsedArguments words, String who, boolean hasControllers) {
+    public static RolloutTerms ofRollout(ParsedArguments words, Caller caller, boolean hasControllers) {
         Terms trial = of(words);
 
         return new RolloutTerms(
-                who,
+                caller.user(),
                 (words.has(FOR) ? trial.duration() : ROLLOUT_DEFAULT).toMillis(),
                 trial.errorPercent(),
                 trial.latencyFactor(),
                 skipped(words),
                 hasControllers,
                 words.has("--allow-idle"),
-                words.has("--dry-run"));
+                words.has("--dry-run"),
+                caller.action());
     }
 
     /** Returns the nodes of the option {@code --skip}. */

@@ -202,11 +202,13 @@ public final class StateCommands implements CommandSet {
                         Map.of("state", name.substring(0, Math.min(LONGEST_NAME, name.length()))),
                         isWhole ? Journal.State.APPLIED : Journal.State.OTHER,
                         isWhole ? "applied" : "stopped: after commands=" + application.doneCount(),
-                        Map.of(
-                                EntryContext.FIRST_STEP,
-                                Long.toString(first),
-                                EntryContext.OTHER_STEPS,
-                                String.join(" ", application.changesElsewhere())));
+                        EntryContext.merged(
+                                call.caller().notes("state"),
+                                Map.of(
+                                        EntryContext.FIRST_STEP,
+                                        Long.toString(first),
+                                        EntryContext.OTHER_STEPS,
+                                        String.join(" ", application.changesElsewhere()))));
             }
         }
     }

@@ -79,7 +79,7 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
                 .orElseThrow(() -> new IllegalArgumentException("command=" + name + " does not exist on this node"));
         List<String> words = step.command().with("--dry-run", isDryRun).words();
         // The user has been asked about all steps at once.
-        Caller caller = new Caller(user.user(), user.source(), user.rights(), user.check(), user.directory(), null);
+        Caller caller = user.unasked();
         Supplier<Outcome> run = () -> isElsewhere(step)
                 ? nodes.runOn(step.node(), caller, name, words).visibleTo(user)
                 : Outcome.ofRun(command, words, caller, isDryRun ? Invocation.nowhere() : call.console());

@@ -142,7 +142,13 @@ public final class GroupCommands implements CommandSet {
         if (!isDryRun) {
             group.commit(moves);
             present.add(
-                    group.caller().user(), group.caller().source(), before, after, Journal.State.APPLIED, "applied");
+                    group.caller().user(),
+                    group.caller().source(),
+                    before,
+                    after,
+                    Journal.State.APPLIED,
+                    "applied",
+                    group.caller().notes("group"));
         }
         return ChangeProgress.result(
                 Preview.of("", table),

@@ -13,6 +13,7 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.journal.EntryKind;
+import io.gregor.shell.internal.journal.Journals;
 import io.gregor.shell.internal.journal.Sighting;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.StatusException;
@@ -35,6 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 /** Takes back an entry of this node's journal, whatever its kind. Immutable. */
 @Component(service = NodeUndo.class)
 public final class NodeUndo {
+    private final Journals journals;
     private final ChangeSubmitter settings;
     private final ClusterEditor editor;
     private final PluginCommands plugins;
@@ -43,6 +45,7 @@ public final class NodeUndo {
     /** Called by Declarative Services. */
     @Activate
     public NodeUndo(
+            @Reference Journals journals,
             @Reference ChangeSubmitter settings,
             @Reference ClusterEditor editor,
             @Reference PluginCommands plugins,
@@ -50,6 +53,7 @@ public final class NodeUndo {
             @Reference AclChanges acls,
             @Reference QuotaChanges quotas,
             @Reference TopicDeletions deletions) {
+        this.journals = journals;
         this.settings = settings;
         this.editor = editor;
         this.plugins = plugins;
@@ -87,7 +91,8 @@ public final class NodeUndo {
         JournalEntry entry = own.entry();
         if (own.kind() == EntryKind.ROLLOUT) {
             Map<String, String> notes = new HashMap<>(entry.context().notes());
-            notes.put(EntryContext.UNDONE_ROLLOUT, own.subject().split(" ", 2)[0]);
+            notes.put(EntryContext.UNDONE_ROLLOUT, own.rollout());
+            notes.remove(EntryContext.ACTION);
             return ChangeProgress.result(
                     Preview.none(),
                     null,
@@ -96,7 +101,8 @@ public final class NodeUndo {
         }
         return kindOf(entry)
                 .map(kind -> editor.undo(call, kind, entry))
-                .orElseGet(() -> settings.undo(call, entry.number()));
+                .orElseGet(() ->
+                        settings.undo(call, entry.number(), journals.local().ownEntries()));
     }
 
     private Optional<EditKind> kindOf(JournalEntry entry) {

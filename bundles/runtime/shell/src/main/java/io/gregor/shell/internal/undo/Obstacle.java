@@ -36,6 +36,8 @@ record Obstacle(String reason, String command) {
         return switch (seen.kind()) {
             case SETTINGS, STEPWISE, ACL, QUOTA, ROLLOUT -> Optional.empty();
             case TOPIC -> seen.entry().after().isEmpty() ? advice("it has deleted a topic") : Optional.empty();
+            case DELETED_TOPIC -> advice("it has deleted a topic");
+            case SCRAM -> advice("the journal keeps no password; set or delete the user with kafka-configs.sh");
             case NEW_TOPIC -> advice("an undo deletes no records; topic:delete " + name + " does");
             case PARTITIONS -> advice("a topic cannot lose partitions");
             case STATE ->

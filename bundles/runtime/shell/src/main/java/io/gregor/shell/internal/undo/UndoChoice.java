@@ -36,7 +36,8 @@ record UndoChoice(History history, Invocation call) {
                 .or(() -> isBare()
                         ? UndoPlan.candidates(history).stream().findFirst().map(UndoPlan::of)
                         : UndoPlan.lastLocal(history))
-                .orElseThrow(() -> new IllegalArgumentException("there is no change to undo" + warned(silentNodes())));
+                .orElseThrow(() -> new IllegalArgumentException("there is no change to undo"
+                        + warned(warnings(history.actions().stream().filter(Action::isOpen)))));
         if (!isVisible(plan.action())) {
             throw new StatusException(
                     Commands.DENIED,
@@ -121,7 +122,7 @@ record UndoChoice(History history, Invocation call) {
                 .dropWhile(action -> !action.equals(plan.action()))
                 .skip(1)
                 .filter(action -> !action.line().equals(plan.action()))
-                .filter(UndoPlan::isCandidate)
+                .filter(Action::isCandidate)
                 .filter(action -> Obstacle.of(UndoPlan.of(action)).isEmpty())
                 .findFirst()
                 .filter(this::isVisible)
@@ -145,22 +146,24 @@ record UndoChoice(History history, Invocation call) {
 
     /** Warns of what may be newer than the change that a bare undo has chosen. */
     List<String> warnings(UndoPlan plan) {
-        if (!isBare()) {
-            return List.of();
-        }
-        Stream<String> ofClients = newerThan(plan)
-                .filter(this::isVisible)
-                .limit(1)
-                .map(action -> "the newer change " + ChangeWords.whole(action)
-                        + " came through the Admin API, and stays; change:undo " + action.id() + " takes it back");
-        return Stream.concat(silentNodes().stream(), ofClients).toList();
+        return isBare() ? warnings(newerThan(plan)) : List.of();
     }
 
-    /** Tells the user of a bare dry run which newer changes the choice cannot know of. */
-    Optional<String> note() {
-        return isBare() && call.has("--dry-run")
-                ? Optional.of("note: the journal lacks most changes that Kafka clients make to topics, ACLs and quotas")
-                : Optional.empty();
+    /** Takes the open changes that the choice has passed over, newest first. */
+    private List<String> warnings(Stream<Action> passed) {
+        List<Action> ofClients = passed.filter(action -> action.head().origin().isOfClient())
+                .filter(this::isVisible)
+                .toList();
+        return Stream.concat(
+                        silentNodes().stream(),
+                        ofClients.stream().limit(1).map(newest -> stays(newest, ofClients.size() - 1)))
+                .toList();
+    }
+
+    private static String stays(Action newest, int others) {
+        return "the newer change " + ChangeWords.whole(newest) + " came through the Admin API, and stays"
+                + (Obstacle.of(UndoPlan.of(newest)).isEmpty() ? "; change:undo " + newest.id() + " takes it back" : "")
+                + (others == 0 ? "" : "; change:list source=admin shows " + others + " more");
     }
 
     private List<String> silentNodes() {

@@ -74,7 +74,7 @@ public final class UndoCommands implements CommandSet {
         } catch (IllegalArgumentException refused) {
             throw choice.explained(plan, refused);
         }
-        choice.note().ifPresent(result::print);
+
         return result.below("undoes change " + UndoChoice.name(plan))
                 .with(
                         "undoes",

@@ -36,11 +36,7 @@ record UndoPlan(Action action, ClusterChange change, Sighting entry) {
 
     /** Returns the people's changes that are in effect, newest first. */
     static List<Action> candidates(History history) {
-        return history.actions().stream().filter(UndoPlan::isCandidate).toList();
-    }
-
-    static boolean isCandidate(Action action) {
-        return action.isOpen() && !action.entry().isOfTopicClient();
+        return history.actions().stream().filter(Action::isCandidate).toList();
     }
 
     /** Returns this node's last change of settings, topics, ACLs or quotas that is in effect, whatever has happened since. */
@@ -49,17 +45,17 @@ record UndoPlan(Action action, ClusterChange change, Sighting entry) {
                 .filter(one -> one.entry().node().isLocal()
                         && EnumSet.of(EntryKind.SETTINGS, EntryKind.TOPIC, EntryKind.ACL, EntryKind.QUOTA)
                                 .contains(one.entry().kind()))
-                .filter(one -> isOpen(one.entry().entry())
-                        && isOpen(one.change().origin().entry()))
+                .filter(one -> isOpen(one.entry()) && isOpen(one.change().origin()))
                 .max(Comparator.comparingLong(one -> one.entry().entry().number()))
                 .map(one -> new UndoPlan(one.action(), one.change(), one.entry()));
     }
 
-    private static boolean isOpen(JournalEntry entry) {
+    private static boolean isOpen(Sighting seen) {
+        JournalEntry entry = seen.entry();
         return entry.isApplied()
                 && !entry.isUndo()
                 && !entry.isUndone()
-                && !entry.isOfTopicClient()
+                && !seen.isOfClient()
                 && !entry.source().equals(JournalEntry.FROM_PLUGIN);
     }
 
@@ -97,7 +93,7 @@ record UndoPlan(Action action, ClusterChange change, Sighting entry) {
                     "this restores the plugin's settings; what the plugin has done meanwhile, such as a move of leaders, stays until a new order");
         }
         List<Integer> others = action.entries(EntryKind.ROLLOUT)
-                .filter(one -> !one.entry().context().notes().isEmpty()
+                .filter(one -> one.entry().context().notes().containsKey(EntryContext.PLUGIN)
                         && !replaced(one).equals(replaced(entry)))
                 .map(one -> one.node().id())
                 .sorted()

@@ -292,7 +292,7 @@ public final class UpdateCommands implements CommandSet {
     }
 
     private static RolloutTerms terms(Invocation call) {
-        return TrialTerms.ofRollout(call, call.caller().user(), true);
+        return TrialTerms.ofRollout(call, call.caller(), true);
     }
 
     private static Order order(Invocation call) {
@@ -305,7 +305,13 @@ public final class UpdateCommands implements CommandSet {
         if (watch.compareTo(LONGEST_WATCH) > 0) {
             throw new IllegalArgumentException("--for=" + call.value("--for").orElse("") + " must be at most 2m");
         }
-        return new Order(call.caller().user(), watch, call.has("--dry-run"));
+        return new Order(
+                call.caller().user(),
+                watch,
+                call.has("--dry-run"),
+                null,
+                false,
+                call.caller().action());
     }
 
     private Details report(Invocation call, Run run) {

@@ -42,7 +42,7 @@ class CommandWordsFuzzTest {
                         input -> {
                             ParsedArguments words = syntax.read(new String(input, UTF_8).split(" ", -1));
                             assertThat(words.pairs(words.from(0))).hasSize(words.count());
-                            return TrialTerms.ofRollout(words, "jane", false);
+                            return TrialTerms.ofRollout(words, new Caller("jane"), false);
                         },
                         (input, terms) -> {
                             assertThat(terms.durationMs()).isPositive();

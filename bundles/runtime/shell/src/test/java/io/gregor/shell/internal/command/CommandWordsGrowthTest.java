@@ -24,7 +24,7 @@ class CommandWordsGrowthTest {
                 .check(line -> {
                     ParsedArguments read = syntax.read(line.split(" ", -1));
                     read.pairs(read.from(0));
-                    TrialTerms.ofRollout(read, "jane", false);
+                    TrialTerms.ofRollout(read, new Caller("jane"), false);
                 });
     }
 

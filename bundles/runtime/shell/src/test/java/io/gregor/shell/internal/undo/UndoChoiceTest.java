@@ -155,7 +155,7 @@ class UndoChoiceTest {
         assertThat(chosen()).isEqualTo("1");
         assertThat(lines()).hasSize(3);
         assertThat(journals.history().actions().get(0).id()).isEqualTo("6");
-        List<JournalEntry> own = journals.history().journals().get(0).value().orElseThrow();
+        List<JournalEntry> own = journals.history().ownEntries();
         assertThat(StepGroup.of(own, 6).orElseThrow().open())
                 .map(JournalEntry::number)
                 .containsExactly(6L, 5L);
@@ -200,10 +200,115 @@ class UndoChoiceTest {
     }
 
     @Test
-    void aBareDryRunSaysWhatTheJournalLacks() {
-        assertThat(choice("--dry-run").note()).get().asString().contains("Kafka clients");
-        assertThat(choice("1", "--dry-run").note()).isEmpty();
-        assertThat(choice().note()).isEmpty();
+    void aBareUndoPassesOverClientsAndNamesTheNewest() {
+        journals.ofClient("quota/user=bob/request_percentage", null, "5");
+        journals.ofClient("scram/bob", null, "SCRAM-SHA-256");
+
+        assertThat(chosen()).isEqualTo("1").isEqualTo(chosen("--local"));
+        assertThat(choice().warnings(choice().plan()))
+                .singleElement()
+                .asString()
+                .contains("3 (created SCRAM user bob", "shows 1 more")
+                .doesNotContain("change:undo");
+        assertThat(chosen("2")).isEqualTo("2");
+        assertThatThrownBy(() -> chosen("3")).hasMessageContaining("keeps no password");
+
+        journals.undo(1, 1);
+        assertThatThrownBy(this::chosen)
+                .hasMessageStartingWith("there is no change to undo; warning: the newer change 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "scram/a%2Fb, , SCRAM-SHA-256, created SCRAM user a/b with SCRAM-SHA-256",
+        "scram/bob, SCRAM-SHA-256, SCRAM-SHA-512, changed SCRAM user bob to SCRAM-SHA-512",
+        "scram/bob, SCRAM-SHA-256, , deleted SCRAM user bob",
+        "deleted-topic/pay, id=1, , deleted topic pay",
+        "new-topic/pay, , created, created topic pay",
+        "partitions/pay, 1, 3, grew topic pay to partitions=3",
+        "topic/pay/retention.ms, 1, 3, set retention.ms=3 on topic pay"
+    })
+    void aClientsChangeIsWordedForThoseWhoMayDescribeIt(String subject, String before, String after, String words) {
+        journals.ofClient(subject, before, after);
+        assertThat(lines()).startsWith(words);
+
+        caller = new Caller("User:bob", "console", Fake.of(Invoker.class, Map.of("isAllowed", false)), null);
+        journals.setting(1, "shell", Scope.NODE, "a");
+        journals.ofClient(subject, before, after);
+        assertThat(lines()).containsExactly("set a=1");
+        assertThat(choice().warnings(choice().plan())).isEmpty();
+        assertThatThrownBy(() -> text().details("2", all -> all)).hasMessageStartingWith("no change=2");
+    }
+
+    @Test
+    void aQuotaThatTheSameUserSetsDuringAnApplyHasItsOwnLine() {
+        journals.setting(1, "shell", Scope.NODE, "a");
+        journals.notes(1, Map.of(EntryContext.ACTION, "file", EntryContext.STEP, "one"));
+        journals.subject(1, "shell", "quota/user=bob/request_percentage", null, "5", State.APPLIED, "applied");
+        journals.notes(1, Map.of(EntryContext.ACTION, "other"));
+        journals.setting(2, "shell", Scope.NODE, "b");
+        journals.notes(2, Map.of(EntryContext.ACTION, "file", EntryContext.STEP, "two"));
+        journals.subject(1, "shell", "state", null, "a.yaml", State.APPLIED, "applied");
+        journals.notes(
+                1, Map.of(EntryContext.ACTION, "file", EntryContext.KIND, "state", EntryContext.FIRST_STEP, "2"));
+
+        assertThat(lines()).hasSize(3).startsWith("applied the file a.yaml", "set request_percentage=5 for user=bob");
+        assertThat(text().details("4", all -> all).text())
+                .contains("set a", "1@2")
+                .doesNotContain("bob");
+    }
+
+    @Test
+    void twoStepwiseChangesAtOnceAreToldApartWhateverTheirResultsSay() {
+        for (String command : List.of("one", "two", "one", "two")) {
+            journals.setting(1, "shell", Scope.NODE, command);
+            journals.notes(1, Map.of(EntryContext.ACTION, command));
+        }
+        for (String command : List.of("one", "two")) {
+            journals.subject(1, "shell", command, null, "4", State.APPLIED, "done");
+            journals.notes(1, Map.of(EntryContext.ACTION, command, EntryContext.KIND, StepGroup.KIND));
+        }
+
+        assertThat(lines()).hasSize(3);
+        assertThat(StepGroup.of(journals.history().ownEntries(), 2)
+                        .orElseThrow()
+                        .open())
+                .map(JournalEntry::number)
+                .containsExactly(4L, 2L);
+    }
+
+    @Test
+    void anUpdateIsOneLineThoughOnlyItsBeginningHasAnId() {
+        journals.subject(1, "shell", "release of the cluster", "5", "4", State.IN_PROGRESS, "in progress");
+        journals.notes(1, Map.of(EntryContext.ACTION, "back"));
+        journals.subject(2, "shell", "release", "5", "4", State.OTHER, "stored for the restart");
+        journals.subject(2, "deploy", "plugin balance", "5", "4", State.APPLIED, "applied");
+        journals.subject(1, "shell", "release of the cluster", "5", "4", State.OTHER, "undone");
+
+        assertThat(lines()).hasSize(2);
+        assertThatThrownBy(this::chosen).hasMessageContaining("update:undo --cluster");
+    }
+
+    @Test
+    void theRemovalThatAnUndoAdvisesLeadsOnToTheChangeBefore() {
+        journals.subject(1, "deploy", "plugin Hello", null, "1", State.APPLIED, "applied");
+        journals.subject(1, "deploy", "plugin Hello", "1", "2", State.APPLIED, "applied");
+        journals.subject(1, "deploy", "plugin Hello", "2", "1", State.APPLIED, "applied");
+        assertThatThrownBy(this::chosen).hasMessageEndingWith("; run plugin:remove Hello");
+
+        journals.subject(1, "shell", "plugin Hello", "1", null, State.APPLIED, "applied");
+
+        assertThat(chosen()).isEqualTo("1");
+        assertThat(lines()).startsWith("undid 2: removed plugin Hello");
+    }
+
+    @Test
+    void theRemovalOfAPluginThatIsNotTheNewestChangeIsNotPassedOver() {
+        journals.subject(1, "deploy", "plugin Hello", null, "1", State.APPLIED, "applied");
+        journals.setting(1, "shell", Scope.NODE, "a");
+        journals.subject(1, "shell", "plugin Hello", "1", null, State.APPLIED, "applied");
+
+        assertThatThrownBy(this::chosen).hasMessageContaining("the newest change is 4 (removed plugin Hello");
     }
 
     @Test

@@ -50,6 +50,11 @@ final class WrittenJournals {
                 state);
     }
 
+    void ofClient(String subject, String before, String after) {
+        subject(1, "admin", subject, before, after, State.APPLIED, "applied");
+        notes(1, Map.of(EntryContext.BY_CLIENT, "true"));
+    }
+
     void acl(int node) {
         subject(
                 node,
@@ -128,7 +133,7 @@ final class WrittenJournals {
                 new JournalEntry(
                         own.size() + 1L,
                         Duration.ofHours(9L - node).toMillis() + offset,
-                        "jane",
+                        source.equals("deploy") ? "" : "jane",
                         source,
                         scope,
                         before,
