@@ -1,19 +1,28 @@
 package io.gregor.tools.check;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.shared.sandbox.UnitSandbox;
 import io.gregor.shared.secrets.SecretValues;
 import io.gregor.shared.text.Printable;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the findings of a check, and prints them by rank with a verdict. Owned by the main thread. */
 final class Findings {
+    /** A node asks for the verdict as JSON by this variable, because an earlier release would refuse an option. */
+    private static final String VERDICT_FILE = "GREGOR_CHECK_VERDICT";
+
     private static final int WIDTH = 110;
     private static final int NAMED = 3;
 
@@ -95,6 +104,7 @@ final class Findings {
      * @param goal {@code start} or {@code move}
      */
     int print(String goal, PrintStream out) {
+        Optional.ofNullable(System.getenv(VERDICT_FILE)).map(Path::of).ifPresent(this::writeVerdict);
         section("Stops the " + goal, stops, out);
         // A node of 0.3 refuses a restart only for a title that begins with "Stops the start".
         section("Stops the start of a listener", waiting, out);
@@ -121,13 +131,35 @@ final class Findings {
         return 0;
     }
 
+    /** Writes whether the node would start, and the findings of the worst rank. */
+    void writeVerdict(Path target) {
+        ObjectNode verdict = JsonNodeFactory.instance.objectNode().put("starts", stops.isEmpty());
+        ArrayNode worst = verdict.putArray("findings");
+        for (Finding finding : Stream.of(stops, waiting)
+                .filter(some -> !some.isEmpty())
+                .findFirst()
+                .orElse(broken)) {
+            String text = fact(finding) + (finding.wayOut().isEmpty() ? "" : "; " + finding.wayOut());
+            worst.add(text.replaceAll("[\\p{Cc} ]+", " "));
+        }
+        try {
+            Files.writeString(target, verdict.toString());
+        } catch (IOException fault) {
+            warns("the verdict cannot be written to " + VERDICT_FILE + "=" + target + ": " + fault);
+        }
+    }
+
+    private String fact(Finding finding) {
+        return finding.fact().replace("(" + file + ", line", "(line");
+    }
+
     private void section(String title, Set<Finding> findings, PrintStream out) {
         if (findings.isEmpty()) {
             return;
         }
         out.println(title + " (" + findings.size() + ")");
         for (Finding finding : findings) {
-            wrap("  *", finding.fact().replace("(" + file + ", line", "(line"), out);
+            wrap("  *", fact(finding), out);
             if (!finding.wayOut().isEmpty()) {
                 wrap("    ->", finding.wayOut(), out);
             }

@@ -100,6 +100,12 @@ public interface LiveConfig {
     CompletableFuture<Outcome> undo(
             long number, String who, String source, boolean isDryRun, Map<String, String> notes);
 
+    /** What an undo finds in place of the values that a change has left. */
+    enum UndoObstacle {
+        CHANGED_SINCE,
+        AS_BEFORE
+    }
+
     /** Whether values apply to this node only, or are the default of the cluster. */
     enum Scope {
         NODE,
@@ -152,6 +158,7 @@ public interface LiveConfig {
      * @param warnings the {@link PreparedChange#warnings} of a proposal, after its losses
      * @param losses those of the warnings that say which protection the change lifts
      * @param lockedOut the {@link PreparedChange#lockedOut} clients of this node
+     * @param obstacle why the values are not restored, if they are the reason for refusing an undo; else null
      */
     record Outcome(
             ApiError error,
@@ -159,7 +166,19 @@ public interface LiveConfig {
             CompletableFuture<String> after,
             List<String> warnings,
             List<String> losses,
-            List<KnownClient> lockedOut) {
+            List<KnownClient> lockedOut,
+            @Nullable UndoObstacle obstacle) {
+        /** An outcome that is not about the values of an undo. */
+        public Outcome(
+                ApiError error,
+                long number,
+                CompletableFuture<String> after,
+                List<String> warnings,
+                List<String> losses,
+                List<KnownClient> lockedOut) {
+            this(error, number, after, warnings, losses, lockedOut, null);
+        }
+
         /** An outcome without warnings. */
         public Outcome(ApiError error, long number, CompletableFuture<String> after) {
             this(error, number, after, List.of(), List.of(), List.of());

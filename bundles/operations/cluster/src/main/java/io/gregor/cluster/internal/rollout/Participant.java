@@ -150,13 +150,19 @@ final class Participant {
         return RolloutReply.of(status);
     }
 
-    synchronized RolloutReply end(String rollout, String result) {
+    RolloutReply end(String rollout, String result) {
+        return end(rollout, result, false);
+    }
+
+    synchronized RolloutReply end(String rollout, String result, boolean isRefusal) {
         if (isOpen(rollout)) {
             Part own = current(rollout);
             String text = result;
+            boolean isRestored = true;
             try {
                 own.candidate().close();
             } catch (RuntimeException fault) {
+                isRestored = false;
                 text = "not restored, restart this node: " + CallFaults.reason(fault) + "; " + result;
             }
             part = null;
@@ -165,6 +171,7 @@ final class Participant {
             journal.add(
                     own.who(),
                     status,
+                    isRefusal && isRestored,
                     EntryContext.merged(
                             own.candidate().notes(),
                             EntryContext.ofAction(own.offer().terms().action())));
@@ -219,7 +226,7 @@ final class Participant {
         String gist = missed.rollout() + reason.replaceAll("\\d", ""); // without the numbers of temporary files
         if (!gist.equals(refusals.put(missed.revisions().get(0).subject(), gist))) {
             status = missed.status(false, false, "refused to catch up", ": " + reason);
-            journal.add(missed.who(), status);
+            journal.add(missed.who(), status, /* isRefusal= */ true, Map.of());
         }
         return reason;
     }

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param text the result for {@code END}, the user for {@code ABORT}
  * @param offer only for {@code PREPARE}
+ * @param refused for {@code END}, whether a node has refused the change before any has tried it; null from release 0.4
  */
-record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer) {
+record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer, @Nullable Boolean refused) {
     enum Step {
         PREPARE,
         BEGIN,
@@ -48,6 +49,15 @@ record RolloutCall(Step step, String rollout, String text, @Nullable Offer offer
         List<Revision> revisions() {
             return revision == null ? recorded : List.of(revision);
         }
+    }
+
+    RolloutCall(Step step, String rollout, String text, @Nullable Offer offer) {
+        this(step, rollout, text, offer, false);
+    }
+
+    /** Release 0.4 tells that only in words. */
+    boolean endsInRefusal() {
+        return refused == null ? text.startsWith("refused") : refused;
     }
 
     static RolloutCall of(Step step, String rollout) {

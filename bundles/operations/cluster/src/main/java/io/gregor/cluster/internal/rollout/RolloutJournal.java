@@ -15,10 +15,10 @@ record RolloutJournal(Journal journal) {
     private static final Logger LOGGER = LoggerFactory.getLogger(RolloutJournal.class);
 
     void add(String who, Status status) {
-        add(who, status, Map.of());
+        add(who, status, /* isRefusal= */ false, Map.of());
     }
 
-    void add(String who, Status status, Map<String, String> notes) {
+    void add(String who, Status status, boolean isRefusal, Map<String, String> notes) {
         String subject = status.rollout() + " " + status.title();
         if (status.open() || status.kept()) {
             LOGGER.info("rollout {}: {}", subject, status.text());
@@ -30,17 +30,17 @@ record RolloutJournal(Journal journal) {
                 SOURCE,
                 Map.of(),
                 Map.of(subject, status.open() ? "in progress" : "ended"),
-                state(status),
+                state(status, isRefusal),
                 status.text(),
                 notes);
     }
 
-    /** The call that ends a rollout has only the leader's text. A refusal must not push changes out of the journal. */
-    private static State state(Status status) {
+    /** A refusal must not push changes out of the journal. */
+    private static State state(Status status, boolean isRefusal) {
         if (status.open()) {
             return State.IN_PROGRESS;
         }
-        return status.text().startsWith("refused") ? State.REFUSED : State.OTHER;
+        return isRefusal ? State.REFUSED : State.OTHER;
     }
 
     /** Returns the last rollout among these entries, newest first. If the node stopped during it, records its end. */

@@ -76,7 +76,7 @@ final class RolloutLeader implements Watch.Nodes {
             offer = offer(change);
             prepare(offer);
         } catch (RuntimeException refused) {
-            return end(false, CallFaults.refusal(refused));
+            return end(false, true, CallFaults.refusal(refused));
         }
         if (terms.isDryRun()) {
             return new Result(true, "dry run: the nodes accept it, nothing has changed");
@@ -226,7 +226,11 @@ final class RolloutLeader implements Watch.Nodes {
     }
 
     private Result end(boolean isDone, String text) {
-        calls.statuses(asked, new RolloutCall(RolloutCall.Step.END, id, text, null))
+        return end(isDone, false, text);
+    }
+
+    private Result end(boolean isDone, boolean isRefusal, String text) {
+        calls.statuses(asked, new RolloutCall(RolloutCall.Step.END, id, text, null, isRefusal))
                 .forEach((node, status) -> {
                     Long sinceMs = beganMs.get(node);
                     if (status.text().equals(text)) {

@@ -2,6 +2,7 @@ package io.gregor.cluster.internal.stop;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gregor.shared.payload.JsonPayload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,17 @@ public record StartCheck(UnaryOperator<@Nullable String> framework, Duration lim
 
     private static final int MOST_CHARS = 2_000;
 
+    /** What the check writes on request. The names of the components are the protocol. Immutable. */
+    record Verdict(boolean starts, List<String> findings) {
+        String obstacle(int status) {
+            if (findings.isEmpty()) {
+                throw new IllegalStateException("gregor check has ended with status=" + status + " and no verdict");
+            }
+            String text = (starts ? WOULD_START : "") + String.join("; ", findings);
+            return text.length() > MOST_CHARS ? text.substring(0, MOST_CHARS) + "..." : text;
+        }
+    }
+
     /**
      * Returns what would stop a start with this distribution, or that of a listener or a plugin. Blocks.
      *
@@ -36,12 +48,18 @@ public record StartCheck(UnaryOperator<@Nullable String> framework, Duration lim
     public Optional<String> obstacle(Path distribution) {
         try {
             Path report = Files.createTempFile("gregor-check", ".txt");
+            Path verdict = Files.createTempFile("gregor-check", ".json");
             try {
-                int status = run(distribution, report);
-                return status == 0
-                        ? Optional.empty()
-                        : Optional.of(findings(status, new String(Files.readAllBytes(report), UTF_8)));
+                int status = run(distribution, report, verdict);
+                if (status == 0) {
+                    return Optional.empty();
+                }
+                return Optional.of((Files.size(verdict) == 0
+                                ? inWords(new String(Files.readAllBytes(report), UTF_8))
+                                : JsonPayload.read(Files.readAllBytes(verdict), Verdict.class))
+                        .obstacle(status));
             } finally {
+                Files.deleteIfExists(verdict);
                 Files.deleteIfExists(report);
             }
         } catch (IOException fault) {
@@ -52,7 +70,7 @@ public record StartCheck(UnaryOperator<@Nullable String> framework, Duration lim
         }
     }
 
-    private int run(Path distribution, Path report) throws IOException, InterruptedException {
+    private int run(Path distribution, Path report, Path verdict) throws IOException, InterruptedException {
         List<String> words = new ArrayList<>(List.of(
                 "bash",
                 distribution.resolve("bin/gregor").toString(),
@@ -66,6 +84,7 @@ public record StartCheck(UnaryOperator<@Nullable String> framework, Duration lim
                 new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(report.toFile());
         // The node's options must not make the check take a second heap of that size.
         builder.environment().merge("_JAVA_OPTIONS", "-Xms16m", (given, small) -> given + " " + small);
+        builder.environment().put("GREGOR_CHECK_VERDICT", verdict.toString());
         Process check = builder.start();
         try {
             if (!check.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
@@ -77,24 +96,24 @@ public record StartCheck(UnaryOperator<@Nullable String> framework, Duration lim
         }
     }
 
-    /** Takes the report's first section, or the line about a file that cannot be read. The JVM's lines may show secrets. */
-    private static String findings(int status, String report) {
+    /**
+     * Reads the report of release 0.4, or of a check that has ended before its verdict: the first section, or the line about a
+     * file that cannot be read. The JVM's lines may show secrets.
+     */
+    private static Verdict inWords(String report) {
         String section = report.lines()
                 .dropWhile(line -> !line.startsWith("Stops the start"))
                 .skip(1)
                 .takeWhile(line -> !line.isBlank())
                 .map(line -> (" " + line.strip()).replaceFirst("^ (\\*|->) ", "; "))
                 .collect(Collectors.joining());
-        String text = section.isEmpty()
-                ? report.lines()
-                        .filter(line -> line.startsWith("gregor check: "))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalStateException(
-                                "gregor check has ended with status=" + status + " and no verdict"))
-                : section.replaceFirst("^; ", "");
-        if (report.lines().anyMatch(line -> line.startsWith("Verdict: the node " + WOULD_START))) {
-            text = WOULD_START + text;
-        }
-        return text.length() > MOST_CHARS ? text.substring(0, MOST_CHARS) + "..." : text;
+        return new Verdict(
+                report.lines().anyMatch(line -> line.startsWith("Verdict: the node " + WOULD_START)),
+                section.isEmpty()
+                        ? report.lines()
+                                .filter(line -> line.startsWith("gregor check: "))
+                                .limit(1)
+                                .toList()
+                        : List.of(section.replaceFirst("^; ", "")));
     }
 }

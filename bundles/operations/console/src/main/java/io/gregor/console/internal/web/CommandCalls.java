@@ -136,12 +136,14 @@ final class CommandCalls {
         public <T> T throughRoute(CommandSpec command, List<String> words, Supplier<T> run) {
             // A client that is interrupted logs out, and nothing else tells the node that it has left.
             if (users.sessions().find(call.sessionKey()).isEmpty()) {
-                throw new IllegalArgumentException("not allowed to go on, because the session has ended");
+                throw new Refusal(Refusal.FORBIDDEN, "not allowed to go on, because the session has ended").inCommand();
             }
             try {
                 return audit.change(command, call, rights, () -> words, same -> admitted(command, words, rights, run));
-            } catch (Refusal | IOException refusal) {
-                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+            } catch (Refusal refusal) {
+                throw refusal.inCommand();
+            } catch (IOException failed) {
+                throw new IllegalArgumentException(failed.getMessage(), failed);
             }
         }
 
@@ -248,7 +250,7 @@ final class CommandCalls {
                 checkChange(command, change, rights);
             } catch (Refusal refusal) {
                 refusals.add(refusal);
-                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+                throw refusal.inCommand();
             }
         };
         Commands.Result result =

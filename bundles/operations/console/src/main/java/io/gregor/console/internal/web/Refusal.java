@@ -1,5 +1,7 @@
 package io.gregor.console.internal.web;
 
+import org.apache.kafka.common.errors.AuthorizationException;
+
 /** Ends a request with an HTTP status and one line for the user. */
 final class Refusal extends RuntimeException {
     static final int MALFORMED = 400;
@@ -20,6 +22,12 @@ final class Refusal extends RuntimeException {
     Refusal(int status, String message) {
         super(message, null, false, false);
         this.status = status;
+    }
+
+    /** The same for a running command, which tells a missing right by the cause. */
+    IllegalArgumentException inCommand() {
+        return new IllegalArgumentException(
+                getMessage(), status == FORBIDDEN ? new AuthorizationException(getMessage(), this) : this);
     }
 
     int status() {

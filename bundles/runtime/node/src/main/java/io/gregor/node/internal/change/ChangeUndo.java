@@ -1,6 +1,8 @@
 package io.gregor.node.internal.change;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.internal.change.LiveConfig.UndoObstacle;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.ListenerLayout;
@@ -12,6 +14,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +29,20 @@ final class ChangeUndo {
     private final ListenerLayout stored;
     private final long number;
     private final @Nullable JournalLine line;
+
+    /** Why a change cannot be undone. Immutable. */
+    record Refusal(String reason, @Nullable UndoObstacle obstacle) {
+        Outcome outcome() {
+            return new Outcome(
+                    new ApiError(Errors.INVALID_REQUEST, reason),
+                    -1,
+                    CompletableFuture.completedFuture(""),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    obstacle);
+        }
+    }
 
     /**
      * Looks for the change.
@@ -80,36 +99,42 @@ final class ChangeUndo {
 
     /** Returns why the change cannot be undone, or null if it can. */
     @Nullable
-    String refusal() {
+    Refusal refusal() {
         if (line == null) {
-            return number < 0
-                    ? "there is no change of settings to undo"
-                    : "change " + number + " is not in the journal: the last one is " + (journal.nextNumber() - 1);
+            return new Refusal(
+                    number < 0
+                            ? "there is no change of settings to undo"
+                            : "change " + number + " is not in the journal: the last one is "
+                                    + (journal.nextNumber() - 1),
+                    null);
         }
         JournalEntry entry = line.entry();
         String change = "change " + entry.number();
         if (entry.source().equals(FileReload.SOURCE)) {
-            return change + " came from the configuration file: change the file back and run gregor reload";
+            return new Refusal(
+                    change + " came from the configuration file: change the file back and run gregor reload", null);
         }
         if (!entry.isOfSettings()) {
-            return change + " is not a change of settings";
+            return new Refusal(change + " is not a change of settings", null);
         }
         if (!line.isApplied()) {
-            return change + " was not applied: " + entry.result();
+            return new Refusal(change + " was not applied: " + entry.result(), null);
         }
         long by = journal.undoneBy(line);
         if (by >= 0) {
-            return change + " was already undone by change " + by;
+            return new Refusal(change + " was already undone by change " + by, null);
         }
         return refusal(journal.withValues(line), change);
     }
 
-    private @Nullable String refusal(JournalEntry entry, String change) {
+    private @Nullable Refusal refusal(JournalEntry entry, String change) {
         Map<String, String> left = new TreeMap<>(entry.after());
         Set<String> keys = openKeys(entry);
         if (keys.isEmpty() && !keys(entry).isEmpty()) {
-            return change
-                    + " cannot be undone: its keys are gone again; if it was an order, that is carried out, and only a new one reverses it";
+            return new Refusal(
+                    change
+                            + " cannot be undone: its keys are gone again; if it was an order, that is carried out, and only a new one reverses it",
+                    UndoObstacle.CHANGED_SINCE);
         }
         Map<String, String> recorded = stored.recorded(entry.scope());
         boolean isAsBefore = keys.stream()
@@ -119,18 +144,22 @@ final class ChangeUndo {
         for (String key : keys) {
             if (SecretKeys.HIDDEN.equals(entry.before().get(key))
                     || SecretKeys.HIDDEN.equals(entry.after().get(key))) {
-                return change + " has a secret, which the journal does not keep: set " + key + " yourself";
+                return new Refusal(
+                        change + " has a secret, which the journal does not keep: set " + key + " yourself", null);
             }
             String then = left.get(key);
             String now = recorded.get(key);
             if (!Objects.equals(now, then)) {
                 if (isAsBefore) {
-                    // The shell knows these words, and adds the next older change.
-                    return change + " cannot be undone: each of its keys is already as before the change,"
-                            + " so there is nothing to undo";
+                    return new Refusal(
+                            change + " cannot be undone: each of its keys is already as before the change,"
+                                    + " so there is nothing to undo",
+                            UndoObstacle.AS_BEFORE);
                 }
-                return change + " cannot be undone: " + key + " was changed since, from " + shown(key, then) + " to "
-                        + shown(key, now) + ", set it yourself";
+                return new Refusal(
+                        change + " cannot be undone: " + key + " was changed since, from " + shown(key, then) + " to "
+                                + shown(key, now) + ", set it yourself",
+                        UndoObstacle.CHANGED_SINCE);
             }
         }
         return null;

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -138,11 +139,12 @@ final class Reconfiguration {
             CompletableFuture<Outcome> outcome) {
         waiting.add(new QueuedChange(outcome, () -> {
             ChangeUndo undo = new ChangeUndo(reports.journal(), values.layout(), number);
-            JournalLine line = undo.line();
-            String refused = undo.refusal();
-            if (line == null || refused != null) {
-                ChangeReports.ended(outcome, new ApiError(Errors.INVALID_REQUEST, refused));
+
+            ChangeUndo.Refusal refused = undo.refusal();
+            if (refused != null) {
+                outcome.complete(refused.outcome());
             } else {
+                JournalLine line = Objects.requireNonNull(undo.line());
                 Proposal proposal = new Proposal(who, source, line.entry().scope(), undo.values(), isDryRun, notes);
                 begin(new PendingChange(proposal, null, line.entry().number(), outcome));
             }

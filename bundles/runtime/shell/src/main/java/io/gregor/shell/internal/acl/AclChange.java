@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shared.security.AclHosts;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.change.Subjects;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -83,9 +84,13 @@ public record AclChange(boolean isAddition, List<AclBinding> acls, List<String> 
         }
         for (AclBinding acl : acls) {
             if (present.contains(acl) == isAddition) {
-                throw new IllegalArgumentException("change " + entry.number() + " cannot be undone: "
-                        + AclCheck.text(acl)
-                        + (isAddition ? " was added again since; use acl:add" : " was removed since; use acl:remove"));
+                throw new StatusException(
+                        StatusException.Kind.CANNOT_UNDO,
+                        "change " + entry.number() + " cannot be undone: "
+                                + AclCheck.text(acl)
+                                + (isAddition
+                                        ? " was added again since; use acl:add"
+                                        : " was removed since; use acl:remove"));
             }
         }
         return isAddition ? adding(acls, present) : new AclChange(false, acls);

@@ -2,6 +2,7 @@ package io.gregor.shell.internal.brokers;
 
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicChanges;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -157,9 +158,11 @@ public final class BrokerCalls implements AutoCloseable {
         if (response == null
                 || (response.errorCounts().containsKey(Errors.REQUEST_TIMED_OUT)
                         && !response.data().toString().contains(PluginTopicChanges.NOT_STORED))) {
-            throw new UnknownOutcomeException("not known whether the change is made: broker="
-                    + id + ": " + failures.getOrDefault(id, "the controller has not answered") + "; see " + list
-                    + " and node:list");
+            throw new StatusException(
+                    StatusException.Kind.UNKNOWN_OUTCOME,
+                    "not known whether the change is made: broker="
+                            + id + ": " + failures.getOrDefault(id, "the controller has not answered") + "; see " + list
+                            + " and node:list");
         }
         return response;
     }

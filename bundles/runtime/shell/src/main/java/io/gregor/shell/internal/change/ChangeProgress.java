@@ -1,9 +1,11 @@
 package io.gregor.shell.internal.change;
 
 import io.gregor.internal.change.LiveConfig.Outcome;
+import io.gregor.internal.change.LiveConfig.UndoObstacle;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.ProgressWaiter;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -81,7 +83,7 @@ public final class ChangeProgress {
         Outcome outcome =
                 waiter.until(change, "the change is still being prepared or stored, change:list shows its result");
         if (outcome.error().isFailure()) {
-            throw new IllegalArgumentException(refusal(outcome, isDryRun));
+            throw refusal(outcome, isDryRun);
         }
         return outcome;
     }
@@ -109,13 +111,24 @@ public final class ChangeProgress {
                 .with("message", message);
     }
 
-    private static String refusal(Outcome outcome, boolean isDryRun) {
+    private static StatusException refusal(Outcome outcome, boolean isDryRun) {
         ApiError error = outcome.error();
         String reason = error.message() == null ? error.error().message() : error.message();
         String number =
                 outcome.number() < 0 || isDryRun ? "" : ", it is change " + outcome.number() + " in change:list";
         boolean isUnknown = error.error() == Errors.REQUEST_TIMED_OUT && !isDryRun;
         String head = isUnknown ? "not known yet whether it is in effect: " : "refused, nothing was changed: ";
-        return head + ProgressWaiter.oneLine(reason) + number;
+        return new StatusException(
+                isUnknown ? StatusException.Kind.UNKNOWN_OUTCOME : kind(outcome),
+                head + ProgressWaiter.oneLine(reason) + number);
+    }
+
+    private static StatusException.Kind kind(Outcome refused) {
+        if (refused.obstacle() != null) {
+            return refused.obstacle() == UndoObstacle.AS_BEFORE
+                    ? StatusException.Kind.ALREADY_DONE
+                    : StatusException.Kind.CANNOT_UNDO;
+        }
+        return StatusException.kindOf(refused.error().exception());
     }
 }

@@ -5,11 +5,11 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
-import io.gregor.shell.internal.brokers.UnknownOutcomeException;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -89,7 +89,10 @@ public final class ClusterEditor {
                     caller.confirm(edit.uncovered());
                 }
                 return new Made<>(edit, store(caller, edit, isDryRun, undoes), isDryRun);
-            } catch (OvertakenException overtaken) {
+            } catch (StatusException overtaken) {
+                if (overtaken.kind() != StatusException.Kind.OVERTAKEN) {
+                    throw overtaken;
+                }
                 if (attempt == ATTEMPTS) {
                     throw new IllegalArgumentException(
                             "nothing was changed: others came first, attempts=" + ATTEMPTS + "; try again", overtaken);
@@ -105,7 +108,10 @@ public final class ClusterEditor {
         ClusterEdit.Stored stored;
         try {
             stored = brokers.with(calls -> edit.send(calls, nodeId, isDryRun));
-        } catch (UnknownOutcomeException unknown) {
+        } catch (StatusException unknown) {
+            if (unknown.kind() != StatusException.Kind.UNKNOWN_OUTCOME) {
+                throw unknown;
+            }
             open.add(
                     caller.user(),
                     caller.source(),

@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,6 @@ public record Subjects(Map<String, String> before, Map<String, String> after) {
 
     /** The JSON names of {@link #result}. */
     public static final String JSON = "change dryRun changes{key before after} warnings message";
-
-    /** In the refusal of an undo that finds the values which it would restore. The node uses it for settings. */
-    public static final String AS_BEFORE = "already as before the change";
 
     /** Joins the parts of a subject, which may have slashes of their own. */
     public static String path(List<?> parts) {
@@ -59,8 +57,10 @@ public record Subjects(Map<String, String> before, Map<String, String> after) {
 
     /** Returns the refusal of an undo that finds this thing as it would leave it. */
     public static IllegalArgumentException nothingToUndo(JournalEntry entry, String thing) {
-        return new IllegalArgumentException("change " + entry.number() + " cannot be undone: " + thing + " is "
-                + AS_BEFORE + ", so there is nothing to undo");
+        return new StatusException(
+                StatusException.Kind.ALREADY_DONE,
+                "change " + entry.number() + " cannot be undone: " + thing
+                        + " is already as before the change, so there is nothing to undo");
     }
 
     public SortedSet<String> names() {

@@ -4,6 +4,7 @@ import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.shell.Invoker;
 import io.gregor.shared.text.Printable;
+import io.gregor.shell.internal.output.StatusException;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
@@ -162,8 +163,10 @@ public record Caller(
     /** Ends the command unless the user has a right. */
     public void require(AclOperation operation, ResourceType type, String name) {
         if (rights != null && !rights.isAllowed(operation, type, name, true)) {
-            throw new IllegalArgumentException("not allowed to principal=" + user + ": the command needs " + operation
-                    + " on " + type.name().toLowerCase(Locale.ROOT) + "=" + Printable.of(name));
+            throw new StatusException(
+                    StatusException.Kind.DENIED,
+                    "not allowed to principal=" + user + ": the command needs " + operation + " on "
+                            + type.name().toLowerCase(Locale.ROOT) + "=" + Printable.of(name));
         }
     }
 

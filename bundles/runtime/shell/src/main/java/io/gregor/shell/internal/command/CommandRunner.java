@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * {@link CheckedCommand} in front of each command that is called.
  */
 public final class CommandRunner implements CommandLine {
-    private static final int FAILED = 1;
+    private static final int FAILED = StatusException.FAILED;
 
     /** The scopes that Gogo searches for a short name: none, because it would run the first match. */
     private static final String NO_SCOPE = "-";

@@ -63,6 +63,23 @@ public record DeclaredCommand(CommandSpec spec, Body body) implements Function {
         }
     }
 
+    /** Runs it on this thread for another command, or throws an {@link IllegalArgumentException} with its refusal. */
+    public @Nullable Object runFor(Caller caller, List<String> words, PrintStream progress) {
+        try {
+            return body.run(
+                    current -> new Invocation(
+                            Syntax.of(current).read(words.toArray(String[]::new)), caller, progress, progress),
+                    null);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw new IllegalArgumentException("it took too long, or the node stops", stopping);
+        } catch (IllegalArgumentException refused) {
+            throw refused;
+        } catch (Exception failed) {
+            throw new IllegalArgumentException(failed.toString(), failed);
+        }
+    }
+
     public CommandPage page() {
         return CommandPage.of(spec);
     }

@@ -75,6 +75,6 @@ public record RouteCall(CommandSpec checked, Caller caller) {
         if (checked.isOfPlugin() && failed.getCause() instanceof AuthorizationException) {
             return Commands.DENIED;
         }
-        return failed instanceof StatusException special ? special.status() : 1;
+        return StatusException.statusOf(failed);
     }
 }

@@ -3,7 +3,6 @@ package io.gregor.shell.internal.config;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.node.NodeConfig;
-import io.gregor.internal.shell.Commands;
 import io.gregor.internal.shell.Need;
 import io.gregor.shared.admin.OwnersSettings;
 import io.gregor.shared.admin.SettingRights;
@@ -39,8 +38,7 @@ public final class CheckedChanges {
     }
 
     private static void deny(String who, String key, Need need) {
-        throw new StatusException(
-                Commands.DENIED,
+        throw StatusException.denied(
                 "not allowed to principal=" + who + ": this change of key=" + key + " needs " + need.text());
     }
 

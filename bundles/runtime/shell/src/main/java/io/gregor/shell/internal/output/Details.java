@@ -19,6 +19,7 @@ public final class Details implements Output {
     private final List<String> warnings = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
     private final List<KnownClient> lockedOut = new ArrayList<>();
+
     private final int labelWidth;
     private int status;
 
@@ -87,6 +88,13 @@ public final class Details implements Output {
 
     public List<String> warnings() {
         return List.copyOf(warnings);
+    }
+
+    /** The text for another node, which prints those of the warnings that its user may see. */
+    public String textWithoutWarnings() {
+        List<String> others = new ArrayList<>(lines);
+        warnings.forEach(warning -> others.remove(Printable.of(LockOutText.line(warning))));
+        return String.join("\n", others).stripTrailing();
     }
 
     /** Marks warnings as saying that records are lost, or that a protection is lifted. It prints nothing. */

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.quota;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.shell.internal.acl.Wildcards;
 import io.gregor.shell.internal.change.Subjects;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,8 +48,10 @@ public record QuotaChange(ClientQuotaEntity entity, Map<String, @Nullable Double
             throw Subjects.nothingToUndo(entry, "the quota of " + QuotaPrecedence.name(change.entity()));
         }
         if (!change.subjects(quotas).equals(back)) {
-            throw new IllegalArgumentException("change " + entry.number() + " cannot be undone: the quota of "
-                    + QuotaPrecedence.name(change.entity()) + " was changed since; see quota:list");
+            throw new StatusException(
+                    StatusException.Kind.CANNOT_UNDO,
+                    "change " + entry.number() + " cannot be undone: the quota of "
+                            + QuotaPrecedence.name(change.entity()) + " was changed since; see quota:list");
         }
         return change;
     }

@@ -2,8 +2,6 @@ package io.gregor.shell.internal.state;
 
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.DeclaredCommand;
-import io.gregor.shell.internal.command.Invocation;
-import io.gregor.shell.internal.command.Syntax;
 import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
@@ -13,7 +11,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command or its dry run has said. The names of the components are the protocol between nodes. Immutable.
+ * What a command or its dry run has said. Immutable.
  *
  * @param losses those of the warnings that say that records are lost, or that a protection is lifted
  * @param change its number in the journal of the node that has run it, if it tells one
@@ -23,21 +21,7 @@ record Outcome(List<String> warnings, List<String> losses, @Nullable Long change
 
     /** Runs a command on this thread, or throws an {@link IllegalArgumentException} with its refusal. */
     static Outcome ofRun(DeclaredCommand command, List<String> words, Caller caller, PrintStream progress) {
-        try {
-            Object result = command.body()
-                    .run(
-                            spec -> new Invocation(
-                                    Syntax.of(spec).read(words.toArray(String[]::new)), caller, progress, progress),
-                            null);
-            return result instanceof Details details ? of(details) : NONE;
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-            throw new IllegalArgumentException("it took too long, or the node stops", stopping);
-        } catch (IllegalArgumentException refused) {
-            throw refused;
-        } catch (Exception failed) {
-            throw new IllegalArgumentException(failed.toString(), failed);
-        }
+        return command.runFor(caller, words, progress) instanceof Details details ? of(details) : NONE;
     }
 
     /** Leaves out the clients that the user may not see. The node that has run the command does not know that right. */

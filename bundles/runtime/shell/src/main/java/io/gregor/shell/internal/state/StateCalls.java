@@ -12,13 +12,12 @@ import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.payload.JsonPayload;
 import io.gregor.shell.internal.command.Caller;
-import io.gregor.shell.internal.command.DeclaredCommand;
-import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.config.ChangeSubmitter;
-import io.gregor.shell.internal.config.CheckedChanges;
-import io.gregor.shell.internal.config.ConfigCommands;
 import io.gregor.shell.internal.plugin.PluginReports;
+import io.gregor.shell.internal.remote.Order;
+import io.gregor.shell.internal.remote.RemoteCommands;
+import io.gregor.shell.internal.remote.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,9 +29,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.Resource;
-import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -41,20 +37,15 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /**
- * Makes and serves the calls between nodes that the commands need. Only the call that runs a command needs the cluster
- * secret, because the calling node vouches for its user. Shared: any thread.
+ * Makes and serves the calls between nodes that the commands need. Those that it serves only read,
+ * so they need no cluster secret. Shared: any thread.
  */
 @Component(
         service = {StateCalls.class, PeerOperation.class},
-        property = {
-            PeerOperation.NAME + "=" + StateCalls.FACTS,
-            PeerOperation.NAME + "=" + StateCalls.TURN,
-            PeerOperation.NAME + "=" + StateCalls.RUN
-        })
+        property = {PeerOperation.NAME + "=" + StateCalls.FACTS, PeerOperation.NAME + "=" + StateCalls.TURN})
 public final class StateCalls implements PeerOperation {
     static final String FACTS = "state.facts";
     static final String TURN = "state.turn";
-    static final String RUN = "state.run";
 
     private static final Duration ASK_LIMIT = Duration.ofSeconds(10);
     private static final Duration RUN_LIMIT = Duration.ofMinutes(4);
@@ -63,7 +54,7 @@ public final class StateCalls implements PeerOperation {
     private final AtomicBoolean hasTurn = new AtomicBoolean();
 
     private final ChangeSubmitter settings;
-    private final ConfigCommands commands;
+    private final RemoteCommands others;
     private final NodeConfig start;
     private final PluginReports reports;
 
@@ -76,18 +67,15 @@ public final class StateCalls implements PeerOperation {
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<TransportView> transports = List.of();
 
-    /** A command that changes a node's own settings. The names of the components are the protocol. Immutable. */
-    record Order(String command, List<String> words, String who, String source, boolean isOwner, boolean mayAlter) {}
-
     /** Called by Declarative Services. */
     @Activate
     public StateCalls(
             @Reference ChangeSubmitter settings,
-            @Reference ConfigCommands commands,
+            @Reference RemoteCommands others,
             @Reference NodeConfig start,
             @Reference PluginReports reports) {
         this.settings = settings;
-        this.commands = commands;
+        this.others = others;
         this.start = start;
         this.reports = reports;
     }
@@ -170,18 +158,11 @@ public final class StateCalls implements PeerOperation {
 
     /** Has a node run {@code config:set} or {@code config:unset} for a user whose route has accepted it. */
     Outcome runOn(int node, Caller caller, String command, List<String> words) {
-        Order order = new Order(
-                command,
-                words,
-                caller.user(),
-                caller.source(),
-                caller.context().isEmpty(),
-                caller.may(AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER_NAME));
         try {
-            return JsonPayload.read(
-                    peers().callWithSecret(node, RUN, JsonPayload.write(order), RUN_LIMIT)
-                            .join(),
-                    Outcome.class);
+            Reply done = others.send(node, Order.of(caller, command, words), RUN_LIMIT)
+                    .join()
+                    .accepted();
+            return new Outcome(done.warnings(), done.losses(), done.change());
         } catch (CompletionException failed) {
             throw new IllegalArgumentException(reason(failed), failed);
         }
@@ -189,7 +170,7 @@ public final class StateCalls implements PeerOperation {
 
     @Override
     public boolean needsSecret(String operation) {
-        return operation.equals(RUN);
+        return false;
     }
 
     private List<String> waitingListeners() {
@@ -207,20 +188,7 @@ public final class StateCalls implements PeerOperation {
                         .thenApply(digests -> JsonPayload.write(Survey.Facts.of(
                                 digests, recorded, settings.current().layout(), waitingListeners())));
             }
-            case TURN -> CompletableFuture.completedFuture(JsonPayload.write(hasTurn.get()));
-            default ->
-                CompletableFuture.completedFuture(JsonPayload.write(run(JsonPayload.read(payload, Order.class))));
+            default -> CompletableFuture.completedFuture(JsonPayload.write(hasTurn.get()));
         };
-    }
-
-    private Outcome run(Order order) {
-        DeclaredCommand command = DeclaredCommand.of(commands)
-                .filter(one -> one.spec().name().equals(order.command())
-                        && order.command().matches("config:(un)?set"))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("another node may only set and unset settings"));
-        Caller caller = CheckedChanges.vouchedFor(
-                order.who(), order.source(), order.isOwner(), order.mayAlter(), settings, start);
-        return Outcome.ofRun(command, order.words(), caller, Invocation.nowhere());
     }
 }

@@ -4,6 +4,7 @@ import io.gregor.internal.shell.Invoker;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.DeclaredCommand;
 import io.gregor.shell.internal.command.Invocation;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,7 +30,7 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
 
         /** Whether it would fail whatever runs before it. */
         boolean isRefused() {
-            return !refusal.isEmpty() && (step.check() == Step.Check.DECISIVE || refusal.contains("not allowed to "));
+            return !refusal.isEmpty() && step.check() == Step.Check.DECISIVE;
         }
     }
 
@@ -50,6 +51,9 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
             outcome = step.check() == Step.Check.IMPOSSIBLE ? outcome : run(step, true);
         } catch (IllegalArgumentException refused) {
             refusal = String.valueOf(refused.getMessage()).replaceFirst("^refused, nothing was changed: ", "");
+            step = StatusException.kindOf(refused) == StatusException.Kind.DENIED
+                    ? step.with(Step.Check.DECISIVE)
+                    : step;
         }
         List<String> found = outcome.losses();
         String planned = Stream.of(step.command().loss().split("; "))
@@ -71,7 +75,8 @@ record StepRunner(Invocation call, Function<String, Optional<DeclaredCommand>> c
     Outcome run(Step step, boolean isDryRun) {
         Caller user = call.caller();
         if (step.stage().changesCode() && !user.isOwnUser()) {
-            throw new IllegalArgumentException(
+            throw new StatusException(
+                    StatusException.Kind.DENIED,
                     "not allowed to change code over HTTP; run this on a node: gregor shell " + step.text());
         }
         String name = step.command().command();

@@ -6,7 +6,6 @@ import static io.gregor.internal.status.Condition.Level.WARNING;
 import io.gregor.internal.cluster.ClusterNode;
 import io.gregor.internal.cluster.ClusterView.Answer;
 import io.gregor.internal.cluster.PeerException;
-import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.status.Condition;
 import java.util.ArrayList;
@@ -36,7 +35,7 @@ record NodeRules(Survey survey) {
 
     private static Optional<Condition> judge(Answer<NodeState> answer) {
         String unready = answer.value().map(NodeState::unready).orElse("");
-        if (unready.startsWith(Readiness.Phase.CATCHING_UP.text())) {
+        if (answer.value().filter(NodeState::isCatchingUp).isPresent()) {
             return about(answer, WARNING, "node is " + unready, PartitionRules.PROBLEMS);
         } else if (!unready.isEmpty()) {
             return about(answer, CRITICAL, "node is " + unready, "gregor status");

@@ -1,5 +1,6 @@
 package io.gregor.shell.internal.status;
 
+import io.gregor.internal.node.Readiness;
 import io.gregor.internal.status.Condition;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What a node says about itself. The names of the components are the protocol between nodes. Immutable.
  *
  * @param unready why it is not ready; empty if it is
+ * @param phase the name of its {@link Readiness.Phase}; null from release 0.4
  * @param quorumLeader the active controller as it knows it; null if there is none
  * @param plugins those that are live; null while they are not known
  * @param recorded the subjects that it compares with the cluster's record itself; null from release 0.4
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeState(
         String unready,
+        @Nullable String phase,
         @Nullable Integer quorumLeader,
         List<Condition> conditions,
         @Nullable List<LivePlugin> plugins,
@@ -27,6 +30,11 @@ record NodeState(
      * @param digest empty if the plugin follows the release; null if it is not known
      */
     record LivePlugin(String name, boolean shipped, @Nullable String version, @Nullable String digest) {}
+
+    /** Release 0.4 tells its phase only at the beginning of its text. */
+    boolean isCatchingUp() {
+        return phase == null ? unready.startsWith("catching up") : phase.equals(Readiness.Phase.CATCHING_UP.name());
+    }
 
     boolean hasRecorded(String name) {
         return recorded != null && recorded.contains(name);

@@ -111,7 +111,13 @@ public final class OwnState implements PeerOperation {
                 ? reports.recorded().stream().map(ClusterPlugins.Entry::subject).toList()
                 : List.of();
         return new NodeState(
-                unready, quorumLeader(), found, livePlugins(digests.join().orElse(Map.of())), recorded, unasked);
+                unready,
+                state.phase().name(),
+                quorumLeader(),
+                found,
+                livePlugins(digests.join().orElse(Map.of())),
+                recorded,
+                unasked);
     }
 
     private List<Condition> here(List<Condition> conditions) {

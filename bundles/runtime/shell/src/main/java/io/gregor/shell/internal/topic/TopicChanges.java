@@ -18,6 +18,7 @@ import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.config.BrokerRetentionWarning;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.provided.SettingChanges;
 import java.util.HashMap;
 import java.util.List;
@@ -142,7 +143,9 @@ public final class TopicChanges implements SettingChanges, EditKind {
         TopicChange back = TopicChange.undoing(entry);
         String refused = "change " + entry.number() + " cannot be undone: ";
         if (entry.before().containsValue(SecretKeys.HIDDEN) || entry.after().containsValue(SecretKeys.HIDDEN)) {
-            throw new IllegalArgumentException(refused + "the journal does not keep its secret values; use topic:set");
+            throw new StatusException(
+                    StatusException.Kind.CANNOT_UNDO,
+                    refused + "the journal does not keep its secret values; use topic:set");
         }
         Function<MetadataImage, TopicChange> plan = image -> {
             Map<String, String> now =
@@ -151,8 +154,10 @@ public final class TopicChanges implements SettingChanges, EditKind {
                 if (now.equals(entry.before())) {
                     throw Subjects.nothingToUndo(entry, "topic=" + back.topic());
                 }
-                throw new IllegalArgumentException(refused + "topic=" + back.topic()
-                        + " was changed or made again since; see topic:settings " + back.topic());
+                throw new StatusException(
+                        StatusException.Kind.CANNOT_UNDO,
+                        refused + "topic=" + back.topic() + " was changed or made again since; see topic:settings "
+                                + back.topic());
             }
             return requireOnAllBrokers(based(back, image));
         };

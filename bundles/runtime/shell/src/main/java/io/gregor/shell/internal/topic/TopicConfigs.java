@@ -9,8 +9,8 @@ import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.brokers.BrokerCalls;
-import io.gregor.shell.internal.change.OvertakenException;
 import io.gregor.shell.internal.output.Cell;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -195,7 +195,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
     private static void require(IncrementalAlterConfigsResponse response, String failed) {
         var result = response.data().responses().get(0);
         if (result.errorCode() == PluginTopicChanges.STALE.code()) {
-            throw new OvertakenException(failed + ": " + result.errorMessage());
+            throw new StatusException(StatusException.Kind.OVERTAKEN, failed + ": " + result.errorMessage());
         }
         BrokerCalls.require(result.errorCode(), result.errorMessage(), failed);
     }

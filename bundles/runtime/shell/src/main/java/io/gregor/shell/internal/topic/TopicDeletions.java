@@ -67,7 +67,9 @@ public final class TopicDeletions implements EditKind {
 
     @Override
     public ClusterEdit planUndo(JournalEntry entry, ParsedArguments words) {
-        throw new IllegalArgumentException("change " + entry.number() + " cannot be undone: it has deleted a topic");
+        throw new StatusException(
+                StatusException.Kind.CANNOT_UNDO,
+                "change " + entry.number() + " cannot be undone: it has deleted a topic");
     }
 
     public Details delete(Caller caller, ParsedArguments words) {

@@ -2,7 +2,6 @@ package io.gregor.shell.internal.undo;
 
 import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.shell.Commands;
 import io.gregor.internal.shell.Need;
 import io.gregor.shell.internal.acl.AclChanges;
 import io.gregor.shell.internal.change.ChangeProgress;
@@ -66,8 +65,7 @@ public final class NodeUndo {
      */
     void requireRights(Caller caller, Sighting made) {
         if (made.kind() == EntryKind.ROLLOUT && !caller.isOwnUser()) {
-            throw new StatusException(
-                    Commands.DENIED,
+            throw StatusException.denied(
                     "an undo over HTTP changes no code: run change:undo " + made.id() + " in the shell of this node");
         }
         kindOf(made.entry()).ifPresent(kind -> kind.requireRights(caller, made.entry()));
@@ -79,15 +77,14 @@ public final class NodeUndo {
                     .filter(one -> one.name().equals(need))
                     .findFirst()
                     .flatMap(Need::operation)
-                    .orElseThrow(() -> new StatusException(
-                            Commands.DENIED,
+                    .orElseThrow(() -> StatusException.denied(
                             "not allowed to principal=" + caller.user() + ": this undo needs " + Need.OWNER.text()));
             caller.require(operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
         }
     }
 
     /** Makes the undo, or its dry run. {@code hasControllers} is for a rollout. */
-    Details run(Invocation call, Sighting own, boolean hasControllers) {
+    public Details run(Invocation call, Sighting own, boolean hasControllers) {
         JournalEntry entry = own.entry();
         if (own.kind() == EntryKind.ROLLOUT) {
             Map<String, String> notes = new HashMap<>(entry.context().notes());

@@ -1,9 +1,7 @@
 package io.gregor.shell.internal.undo;
 
 import io.gregor.internal.change.EntryContext;
-import io.gregor.internal.shell.Commands;
 import io.gregor.shared.text.Printable;
-import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.journal.Action;
@@ -39,8 +37,7 @@ record UndoChoice(History history, Invocation call) {
                 .orElseThrow(() -> new IllegalArgumentException("there is no change to undo"
                         + warned(warnings(history.actions().stream().filter(Action::isOpen)))));
         if (!isVisible(plan.action())) {
-            throw new StatusException(
-                    Commands.DENIED,
+            throw StatusException.denied(
                     "not allowed to principal=" + call.caller().user() + ": change "
                             + plan.entry().id() + " is of ACLs, a topic or a group that this user may not describe");
         }
@@ -96,15 +93,15 @@ record UndoChoice(History history, Invocation call) {
                 .filter(Action::isOpen);
     }
 
-    /** Adds the way on to the refusal of the node that does the work. Another node's refusal is only a text. */
+    /** Adds the way on to the refusal of the node that does the work. */
     IllegalArgumentException explained(UndoPlan plan, IllegalArgumentException refused) {
         String reason = String.valueOf(refused.getMessage());
-        if (isBare() && !(refused instanceof StatusException)) {
-            return new IllegalArgumentException(refusal(plan, reason, reason.contains("cannot be undone")), refused);
+        StatusException.Kind kind = StatusException.kindOf(refused);
+        boolean isDone = kind == StatusException.Kind.ALREADY_DONE;
+        if (isBare() && StatusException.statusOf(refused) == StatusException.FAILED) {
+            return new StatusException(kind, refusal(plan, reason, isDone || kind == StatusException.Kind.CANNOT_UNDO));
         }
-        return reason.contains(Subjects.AS_BEFORE)
-                ? new IllegalArgumentException(reason + older(plan), refused)
-                : refused;
+        return isDone ? new StatusException(kind, reason + older(plan)) : refused;
     }
 
     /** Says why a change is not taken back. If that will last, a bare undo also says how to reach the change before it. */

@@ -35,7 +35,7 @@ public final class UndoCommands implements CommandSet {
     }
 
     /** Parses the words of an undo. */
-    static ParsedArguments parse(List<String> words) {
+    public static ParsedArguments parse(List<String> words) {
         CommandSpec spec = Stream.of(UndoCommands.class.getMethods())
                 .flatMap(method -> CommandSpecs.of(method).stream())
                 .findFirst()

@@ -191,7 +191,7 @@ class UserStatusTest {
     }
 
     private void says(int id, List<NodeState.LivePlugin> plugins, List<String> recorded) {
-        NodeState state = new NodeState("", 1, List.of(), plugins, recorded, List.of());
+        NodeState state = new NodeState("", "READY", 1, List.of(), plugins, recorded, List.of());
         nodes.put(id, new Answer<>(node(id), Optional.of(state), Optional.empty()));
     }
 
@@ -229,7 +229,8 @@ class UserStatusTest {
 
     private static Answer<NodeState> answer(
             int id, Integer leader, List<NodeState.LivePlugin> plugins, Condition... conditions) {
-        byte[] sent = JsonPayload.write(new NodeState("", leader, List.of(conditions), plugins, null, List.of()));
+        byte[] sent =
+                JsonPayload.write(new NodeState("", "READY", leader, List.of(conditions), plugins, null, List.of()));
         return new Answer<>(node(id), Optional.of(JsonPayload.read(sent, NodeState.class)), Optional.empty());
     }
 

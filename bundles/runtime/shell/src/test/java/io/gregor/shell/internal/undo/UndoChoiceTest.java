@@ -13,6 +13,7 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.journal.History;
 import io.gregor.shell.internal.journal.HistoryText;
+import io.gregor.shell.internal.output.StatusException;
 import io.gregor.testing.Fake;
 import java.util.List;
 import java.util.Map;
@@ -193,9 +194,12 @@ class UndoChoiceTest {
         journals.setting(1, "shell", Scope.NODE, "a");
         UndoChoice choice = choice("2");
 
-        assertThat(choice.explained(choice.plan(), new IllegalArgumentException("it is already as before the change")))
+        assertThat(choice.explained(
+                        choice.plan(),
+                        new StatusException(StatusException.Kind.ALREADY_DONE, "it is already as before the change")))
                 .hasMessageContaining("as before the change; an older change needs its id, as in change:undo 1 (");
-        assertThat(choice.explained(choice.plan(), new IllegalArgumentException("it was changed since")))
+        assertThat(choice.explained(
+                        choice.plan(), new StatusException(StatusException.Kind.CANNOT_UNDO, "it was changed since")))
                 .hasMessage("it was changed since");
     }
 

@@ -1,0 +1,123 @@
+package io.gregor.shell.internal.peer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.gregor.internal.cluster.PeerOperation;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.payload.JsonPayload;
+import io.gregor.shell.internal.command.Caller;
+import io.gregor.shell.internal.command.DeclaredCommand;
+import io.gregor.shell.internal.command.Invocation;
+import io.gregor.shell.internal.config.ChangeSubmitter;
+import io.gregor.shell.internal.config.CheckedChanges;
+import io.gregor.shell.internal.config.ConfigCommands;
+import io.gregor.shell.internal.journal.Journals;
+import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.Json;
+import io.gregor.shell.internal.output.StatusException;
+import io.gregor.shell.internal.remote.Order;
+import io.gregor.shell.internal.remote.PreviousCalls;
+import io.gregor.shell.internal.remote.Reply;
+import io.gregor.shell.internal.undo.NodeUndo;
+import io.gregor.shell.internal.undo.UndoCommands;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+
+/**
+ * Runs a command for the user of another node. The call grants rights, so it needs the cluster secret, and only three commands
+ * are accepted. Shared: any thread.
+ */
+@Component(
+        property = {
+            PeerOperation.NAME + "=" + Order.OPERATION,
+            PeerOperation.NAME + "=" + PreviousCalls.UNDO,
+            PeerOperation.NAME + "=" + PreviousCalls.RUN
+        })
+public final class PeerCommands implements PeerOperation {
+    private static final Set<String> OF_SETTINGS = Set.of("config:set", "config:unset");
+    private static final Pattern NUMBER = Pattern.compile("\\bchange(:undo|:show)? \\d+\\b(?!@)");
+
+    private final NodeUndo undo;
+    private final Journals journals;
+    private final ConfigCommands commands;
+    private final ChangeSubmitter settings;
+    private final NodeConfig start;
+
+    /** Called by Declarative Services. */
+    @Activate
+    public PeerCommands(
+            @Reference NodeUndo undo,
+            @Reference Journals journals,
+            @Reference ConfigCommands commands,
+            @Reference ChangeSubmitter settings,
+            @Reference NodeConfig start) {
+        this.undo = undo;
+        this.journals = journals;
+        this.commands = commands;
+        this.settings = settings;
+        this.start = start;
+    }
+
+    @Override
+    public CompletableFuture<byte[]> run(String operation, int callerId, byte[] payload) {
+        return CompletableFuture.completedFuture(
+                operation.equals(Order.OPERATION)
+                        ? JsonPayload.write(reply(JsonPayload.read(payload, Order.class)))
+                        : PreviousCalls.serve(operation, payload, this::reply));
+    }
+
+    private Reply reply(Order order) {
+        ByteArrayOutputStream progress = new ByteArrayOutputStream();
+        try {
+            Details done = run(order, new PrintStream(progress, true, UTF_8));
+            Map<?, ?> values = (Map<?, ?>) done.data();
+            String message = Objects.toString(values.get("message"), "");
+            return new Reply(
+                    0,
+                    "",
+                    progress.toString(UTF_8),
+                    done.textWithoutWarnings().replace(message, withIds(message)),
+                    Json.of(done.with("message", withIds(message))),
+                    done.warnings(),
+                    done.losses(),
+                    values.get("change") instanceof Long number ? number : null);
+        } catch (IllegalArgumentException refused) {
+            return Reply.refusal(
+                    StatusException.statusOf(refused),
+                    StatusException.kindOf(refused),
+                    progress.toString(UTF_8),
+                    withIds(String.valueOf(refused.getMessage())));
+        }
+    }
+
+    private Details run(Order order, PrintStream progress) {
+        Caller caller = CheckedChanges.vouchedFor(
+                        order.who(), order.source(), order.isOwner(), order.mayAlter(), settings, start)
+                .within(order.notes());
+        if (order.command().equals(Order.UNDO)) {
+            return undo.run(
+                    new Invocation(UndoCommands.parse(order.undoOptions()), caller, Invocation.nowhere(), progress),
+                    journals.local().find(order.words().get(0)).entry(),
+                    order.words().contains(Order.CONTROLLERS));
+        }
+        DeclaredCommand command = DeclaredCommand.of(commands)
+                .filter(one -> one.spec().name().equals(order.command()) && OF_SETTINGS.contains(order.command()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "another node may only set and unset settings, and undo a change"));
+        return (Details) Objects.requireNonNull(command.runFor(caller, order.words(), progress));
+    }
+
+    /** Adds this node to the numbers of changes in a message, since they mean other changes where the user types. */
+    private String withIds(String message) {
+        return NUMBER.matcher(message).replaceAll("$0@" + start.nodeId());
+    }
+}
