@@ -1,5 +1,6 @@
 package io.gregor.itest.shell;
 
+import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -239,6 +241,8 @@ class StateFileIT {
                 "topics:\n  pay-out:\n    settings: {retention.ms: 1000}\n    transforms: {all: {mask-all-except: value.id}}\n";
         assertThat(ended(4, as("alice", "state:diff", own))).contains("topic:create pay-out");
         ended(0, as("alice", "state:apply", own));
+        assertThat(ended(3, as("alice", "state:apply", own.replace("value.id", "value.amount"))))
+                .contains("--yes");
         assertThat(ended(0, as("alice", "state:export", "")))
                 .contains("pay-out", "mask-all-except")
                 .doesNotContain("salaries", "checkout", "FILED");
@@ -287,5 +291,34 @@ class StateFileIT {
 
         ended(0, onNode("state:apply", "topics: {orders: {contract: {rule: value.id > 0, mode: dead-letter}}}"));
         ended(0, onNode("state:diff", "topics: {orders.dead-letters: {}}", "--prune"));
+    }
+
+    @Test
+    @Order(6)
+    void aQuotaThatIsSetWhileAFileWaitsForItsRolloutHasItsOwnLine() throws Exception {
+        Folders.protect(
+                Files.copy(GregorProcess.DISTRIBUTION.resolve("examples/Hello.java"), folder.resolve("Hello.java")));
+        FutureTask<Finished> apply = new FutureTask<>(() -> onNode(
+                "state:apply",
+                "plugins: {Hello: {file: Hello.java}}\ntopics: {greetings: {}}",
+                "--for",
+                "5s",
+                "--max-latency",
+                "1000x"));
+        new Thread(apply).start();
+        soon().until(() ->
+                apply.isDone() || node.process().shell("rollout:show").output().contains("Hello"));
+        ended(0, node.process().shell("quota:set producer_byte_rate=777 --user meanwhile"));
+        ended(0, apply.get());
+
+        List<String> lines = ended(0, node.process().shell("change:list"))
+                .lines()
+                .skip(1)
+                .limit(2)
+                .toList();
+
+        assertThat(lines)
+                .anySatisfy(line -> assertThat(line).contains("applied the file", "steps=2"))
+                .anySatisfy(line -> assertThat(line).contains("set producer_byte_rate=777 for user=meanwhile"));
     }
 }

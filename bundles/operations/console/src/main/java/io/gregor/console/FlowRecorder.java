@@ -52,7 +52,9 @@ public final class FlowRecorder {
             return new Flow(
                     role,
                     now.timeMs(),
-                    transport(role).map(TransportView::listeners).orElse(List.of()),
+                    transport(role).map(TransportView::listeners).orElse(List.of()).stream()
+                            .map(Flow.ListenerRow::of)
+                            .toList(),
                     recorded.history().processors(),
                     dispatch.handlerThreads(),
                     dispatch.metricsSummary(),

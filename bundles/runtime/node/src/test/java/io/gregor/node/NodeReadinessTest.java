@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.node.Readiness.Phase;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.ListenersOpen;
 import io.gregor.internal.transport.TransportView;
-import io.gregor.shared.listener.Waiting;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.Handovers;
 import java.lang.reflect.Proxy;
@@ -99,7 +99,7 @@ class NodeReadinessTest {
                 TransportView.class.getClassLoader(),
                 new Class<?>[] {TransportView.class},
                 (view, method, arguments) ->
-                        List.of(new TransportView.ListenerRow(listener, "SSL", "", 9094, Waiting.STATE, 0, 0)));
+                        List.of(new TransportView.ListenerRow(listener, "SSL", "", 9094, ListenerState.WAITING, 0, 0)));
     }
 
     @Test

@@ -245,9 +245,12 @@ public final class RemoteShell {
         return response.body().path("status").asInt(0);
     }
 
-    /** The API has one status for a missing right and a missing confirmation. */
+    /** The API has one status for a missing right and a missing confirmation. Release 0.4 tells them apart only in words. */
     private int refused(HttpApi.Response response) {
         err.println(Printable.lines(response.error()));
+        if (response.body().has("status")) {
+            return response.body().path("status").asInt(FAILED);
+        }
         if (response.status() == FORBIDDEN
                 && !response.error().contains("not allowed to")
                 && response.error().contains("--yes")) {

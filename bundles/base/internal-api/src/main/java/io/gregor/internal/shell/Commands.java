@@ -16,7 +16,7 @@ public interface Commands {
      * What a command has printed.
      *
      * @param status 0 for success, 1 for a failure, 2 for wrong usage
-     * @param finding the exit status of a command that has worked: 4 if it has found something, and otherwise 0
+     * @param finding 4 if the command has worked and has found something, 3 if it needs {@code --yes}, and otherwise 0
      */
     record Result(int status, String output, String errors, int finding) {
         public Result(int status, String output, String errors) {

@@ -7,24 +7,26 @@ import java.util.List;
  * any thread; each call returns a snapshot.
  */
 public interface TransportView {
-    /**
-     * A listener. {@code state} is {@code bound} while its port refuses connections, {@code open} while it accepts them,
-     * {@code waiting} while it cannot open with its settings, and {@code draining} while a removed listener
-     * serves its last requests. {@code cause} says why it waits, and is empty in the other states.
-     */
+    /** A listener. {@code cause} says why it waits, and is empty in the other states. */
     record ListenerRow(
             String name,
             String protocol,
             String host,
             int port,
-            String state,
+            ListenerState state,
             int processors,
             int connections,
             String cause) {
 
         /** A listener that does not wait. */
         public ListenerRow(
-                String name, String protocol, String host, int port, String state, int processors, int connections) {
+                String name,
+                String protocol,
+                String host,
+                int port,
+                ListenerState state,
+                int processors,
+                int connections) {
             this(name, protocol, host, port, state, processors, connections, "");
         }
     }

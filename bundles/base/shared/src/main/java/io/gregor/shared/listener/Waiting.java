@@ -1,14 +1,12 @@
 package io.gregor.shared.listener;
 
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.internal.transport.TransportView.ListenerRow;
 import java.util.List;
 
 /** The state of a listener that accepts no client, because it cannot open with its settings. Immutable. */
 public final class Waiting {
-
-    /** The state in a {@link ListenerRow}. */
-    public static final String STATE = "waiting";
 
     private Waiting() {}
 
@@ -20,7 +18,7 @@ public final class Waiting {
     /** Returns the names of the waiting listeners. */
     public static List<String> names(TransportView transport) {
         return transport.listeners().stream()
-                .filter(row -> row.state().equals(STATE))
+                .filter(row -> row.state() == ListenerState.WAITING)
                 .map(ListenerRow::name)
                 .toList();
     }
@@ -28,7 +26,7 @@ public final class Waiting {
     /** Returns a line for each waiting listener, with its cause. */
     public static List<String> problems(TransportView transport) {
         return transport.listeners().stream()
-                .filter(row -> row.state().equals(STATE))
+                .filter(row -> row.state() == ListenerState.WAITING)
                 .map(row -> problem(row.name(), row.cause()))
                 .toList();
     }

@@ -3,7 +3,7 @@ package io.gregor.transport.internal.listener;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.TransportState;
-import io.gregor.shared.listener.Waiting;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.ListenerDrain;
 import io.gregor.transport.internal.connection.Processor;
@@ -14,7 +14,6 @@ import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.ListenerSettings;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,15 +38,6 @@ final class Listener {
 
     /** How long a drain waits for retiring processors before it starts anyway. */
     private static final long SETTLE_WITHIN_MS = 5_000;
-
-    private enum State {
-        BOUND,
-        OPEN,
-        DRAINING,
-        CLOSED;
-
-        private final String word = name().toLowerCase(Locale.ROOT);
-    }
 
     /**
      * The reconfigurable parts of a listener. Immutable.
@@ -75,7 +65,7 @@ final class Listener {
 
     private final Object lock = new Object();
     private volatile Setup setup;
-    private volatile State state = State.BOUND;
+    private volatile ListenerState state = ListenerState.BOUND;
 
     /** A listener whose port is bound. */
     Listener(TransportContext transport, Setup setup, ListenerQuota quota, ListenerFactory factory) {
@@ -107,18 +97,18 @@ final class Listener {
 
     /** Whether the listener accepts connections. */
     boolean isOpen() {
-        return state == State.OPEN;
+        return state == ListenerState.OPEN;
     }
 
     /** Whether the listener is still configured, that is, neither draining nor closed. */
     boolean isLive() {
-        return state == State.BOUND || state == State.OPEN;
+        return state == ListenerState.BOUND || state == ListenerState.OPEN;
     }
 
     /** Sets the channels before the listener opens. Retires them if it already has channels or is past that state. */
     void prepare(ListenerChannels channels) {
         synchronized (lock) {
-            if (state == State.BOUND && setup.channels() == null) {
+            if (state == ListenerState.BOUND && setup.channels() == null) {
                 setup = setup.with(channels);
                 return;
             }
@@ -138,8 +128,8 @@ final class Listener {
     /** Returns false if the setup changed concurrently. Has no effect on an open or closed listener. */
     boolean open(Setup expected, List<Processor> made) {
         synchronized (lock) {
-            if (state == State.BOUND && setup.equals(expected)) {
-                state = State.OPEN;
+            if (state == ListenerState.BOUND && setup.equals(expected)) {
+                state = ListenerState.OPEN;
                 processors.grow(made);
                 acceptWith(expected);
                 LOGGER.info(
@@ -152,7 +142,7 @@ final class Listener {
             }
         }
         made.forEach(Processor::discard);
-        return state != State.BOUND;
+        return state != ListenerState.BOUND;
     }
 
     /** Creates processors without starting them. */
@@ -175,7 +165,7 @@ final class Listener {
         synchronized (lock) {
             setup = setup.with(setup.settings().withNetworkThreads(count));
             int now = processors.count();
-            if (state != State.OPEN || now == count) {
+            if (state != ListenerState.OPEN || now == count) {
                 made.forEach(Processor::discard);
                 return CompletableFuture.completedFuture(0);
             }
@@ -198,7 +188,7 @@ final class Listener {
         synchronized (lock) {
             previous = next.channels() == null ? null : setup.channels();
             setup = next.channels() == null ? next.with(setup.channels()) : next;
-            if (state == State.OPEN) {
+            if (state == ListenerState.OPEN) {
                 ListenerChannels channels = prepared(setup);
                 processors.all().forEach(processor -> processor.channels(channels));
                 acceptWith(setup);
@@ -216,7 +206,7 @@ final class Listener {
      */
     CompletableFuture<String> replaceProcessors(List<Processor> made, long timeoutMs) {
         synchronized (lock) {
-            if (state == State.OPEN) {
+            if (state == ListenerState.OPEN) {
                 LOGGER.info("connections of a changed listener drain: listener={} timeoutMs={}", name(), timeoutMs);
                 long deadlineNs = transport.time().nanoseconds() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
                 return processors
@@ -249,7 +239,7 @@ final class Listener {
     /** Accepts the backlog of another acceptor for this listener, then closes that acceptor. */
     void adopt(Acceptor acceptor) {
         synchronized (lock) {
-            if (state == State.OPEN) {
+            if (state == ListenerState.OPEN) {
                 acceptor.open(target(setup));
             }
         }
@@ -264,13 +254,13 @@ final class Listener {
      */
     CompletableFuture<String> drain(long timeoutMs) {
         synchronized (lock) {
-            if (state != State.OPEN) {
-                state = State.CLOSED;
+            if (state != ListenerState.OPEN) {
+                state = ListenerState.CLOSED;
                 retireChannels();
                 forget();
                 return CompletableFuture.completedFuture(new ListenerDrain(0).report());
             }
-            state = State.DRAINING;
+            state = ListenerState.DRAINING;
         }
         forget();
         LOGGER.info("listener drains: listener={} timeoutMs={}", name(), timeoutMs);
@@ -279,7 +269,7 @@ final class Listener {
         return processors
                 .drain(new ListenerDrain(nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs)))
                 .whenComplete((report, fault) -> {
-                    state = State.CLOSED;
+                    state = ListenerState.CLOSED;
                     retireChannels();
                     LOGGER.info("listener closed: listener={} {}", name(), report);
                 });
@@ -309,7 +299,7 @@ final class Listener {
     /** Stops accepting, and leaves the port open. */
     void leave() {
         synchronized (lock) {
-            state = State.CLOSED;
+            state = ListenerState.CLOSED;
             setup.acceptor().leave();
         }
     }
@@ -322,7 +312,7 @@ final class Listener {
     /** Closes the port. */
     void stopAccepting() {
         synchronized (lock) {
-            state = State.CLOSED;
+            state = ListenerState.CLOSED;
         }
         setup.acceptor().close();
     }
@@ -366,7 +356,7 @@ final class Listener {
     }
 
     /** The state as the shell shows it. */
-    String stateWord() {
-        return isLive() && AwaitedSecurity.isUsedBy(setup) ? Waiting.STATE : state.word;
+    ListenerState shownState() {
+        return isLive() && AwaitedSecurity.isUsedBy(setup) ? ListenerState.WAITING : state;
     }
 }

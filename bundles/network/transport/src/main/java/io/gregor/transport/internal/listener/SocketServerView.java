@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.transport.internal.connection.Processor;
@@ -36,10 +37,11 @@ final class SocketServerView implements TransportView {
                         listeners.get().stream()
                                 .map(one -> row(
                                         one.endpoint(),
-                                        one.stateWord(),
+                                        one.shownState(),
                                         one.processors().count(),
                                         one.connectionCount())),
-                        waiting.get().unbound(live()).stream().map(endpoint -> row(endpoint, Waiting.STATE, 0, 0)))
+                        waiting.get().unbound(live()).stream()
+                                .map(endpoint -> row(endpoint, ListenerState.WAITING, 0, 0)))
                 .toList();
     }
 
@@ -84,7 +86,7 @@ final class SocketServerView implements TransportView {
                 .flatMap(listener -> listener.processors().all());
     }
 
-    private ListenerRow row(Endpoint endpoint, String state, int processors, int connections) {
+    private ListenerRow row(Endpoint endpoint, ListenerState state, int processors, int connections) {
         return new ListenerRow(
                 endpoint.listener(),
                 endpoint.securityProtocol().name,
@@ -93,7 +95,7 @@ final class SocketServerView implements TransportView {
                 state,
                 processors,
                 connections,
-                state.equals(Waiting.STATE)
+                state == ListenerState.WAITING
                         ? waiting.get().causeOf(endpoint.listener()).orElse("it is being changed")
                         : "");
     }

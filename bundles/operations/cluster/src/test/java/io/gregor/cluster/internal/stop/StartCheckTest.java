@@ -39,6 +39,16 @@ class StartCheckTest {
     }
 
     @Test
+    void goesByTheVerdictInJsonWhateverTheReportSays() throws Exception {
+        String script =
+                """
+                echo '{"starts":true,"findings":["A would wait","B too"]}' > "$GREGOR_CHECK_VERDICT"
+                printf '%s\\n' 'Stops the start (1)' '  * other words'
+                exit 1""";
+        assertThat(check(script, StartCheck.LIMIT)).contains("would start, but A would wait; B too");
+    }
+
+    @Test
     void fileThatCannotBeReadStopsTheStart() throws Exception {
         assertThat(check("echo 'gregor check: no file'; exit 2", StartCheck.LIMIT))
                 .contains("gregor check: no file");

@@ -259,7 +259,7 @@ final class CommandCalls {
             throw refusals.get(0);
         }
         if (result.status() == Commands.DENIED || (result.status() != 0 && rights.wasDenied())) {
-            throw new Refusal(Refusal.FORBIDDEN, result.errors());
+            throw new Refusal(Refusal.FORBIDDEN, result.errors(), Math.max(1, result.finding()));
         }
         if (result.status() != 0) {
             throw new Refusal(result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED, result.errors());

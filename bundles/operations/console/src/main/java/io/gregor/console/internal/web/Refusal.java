@@ -1,5 +1,6 @@
 package io.gregor.console.internal.web;
 
+import java.util.Map;
 import org.apache.kafka.common.errors.AuthorizationException;
 
 /** Ends a request with an HTTP status and one line for the user. */
@@ -18,10 +19,22 @@ final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final int status;
+    private final int exitStatus;
 
     Refusal(int status, String message) {
+        this(status, message, 0);
+    }
+
+    /** @param exitStatus that of a command in the shell, where the HTTP status does not tell it; else 0 */
+    Refusal(int status, String message, int exitStatus) {
         super(message, null, false, false);
         this.status = status;
+        this.exitStatus = exitStatus;
+    }
+
+    Map<String, Object> body() {
+        String error = String.valueOf(getMessage());
+        return exitStatus == 0 ? Map.of("error", error) : Map.of("error", error, "status", exitStatus);
     }
 
     /** The same for a running command, which tells a missing right by the cause. */

@@ -81,7 +81,7 @@ public final class Routes {
                 call.sendJson(Call.OK, responder(call).respond(call));
             }
         } catch (Refusal refusal) {
-            call.sendJson(refusal.status(), Map.of("error", String.valueOf(refusal.getMessage())));
+            call.sendJson(refusal.status(), refusal.body());
         }
     }
 

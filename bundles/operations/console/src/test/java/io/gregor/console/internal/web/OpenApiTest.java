@@ -8,7 +8,6 @@ import io.gregor.console.internal.flow.Point;
 import io.gregor.console.internal.flow.ProcessorFlow;
 import io.gregor.internal.dispatch.DispatchView.MetricsSummary;
 import io.gregor.internal.events.NodeEvents;
-import io.gregor.internal.transport.TransportView.ListenerRow;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
@@ -55,7 +54,7 @@ class OpenApiTest {
                 Flow.class,
                 Point.class,
                 ProcessorFlow.class,
-                ListenerRow.class,
+                Flow.ListenerRow.class,
                 MetricsSummary.class
             })
     void aSchemaHasTheFieldsOfItsRecord(Class<?> type) {

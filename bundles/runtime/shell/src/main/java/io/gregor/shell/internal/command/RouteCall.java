@@ -35,6 +35,10 @@ public record RouteCall(CommandSpec checked, Caller caller) {
                 notes.println("the console stops");
             } catch (Exception failed) {
                 status = status(failed);
+                if (status == StatusException.UNCONFIRMED
+                        && StatusException.kindOf(failed) != StatusException.Kind.DENIED) {
+                    printed = new Printed("", status);
+                }
                 notes.println(CommandRunner.message(failed));
             }
         }

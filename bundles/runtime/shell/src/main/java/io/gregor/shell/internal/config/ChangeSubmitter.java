@@ -8,6 +8,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.layout.RuleKeys;
@@ -297,7 +298,7 @@ public final class ChangeSubmitter {
     private String draining() {
         return transports.stream()
                 .flatMap(transport -> transport.listeners().stream())
-                .filter(row -> row.state().equals("draining"))
+                .filter(row -> row.state() == ListenerState.DRAINING)
                 .map(row -> "draining: listener=" + row.name() + " address=" + new Address(row.host(), row.port())
                         + " connections=" + row.connections())
                 .collect(Collectors.joining("\n"));

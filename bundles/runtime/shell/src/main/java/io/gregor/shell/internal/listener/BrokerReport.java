@@ -3,6 +3,7 @@ package io.gregor.shell.internal.listener;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.keys.ListenerKey;
 import io.gregor.shared.keys.ListenerLayoutKeys;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 public record BrokerReport(
         List<Listener> listeners, List<String> ownListeners, List<String> ownKeys, Map<String, String> problems) {
 
-    static final String DRAINING = "draining";
+    static final String DRAINING = ListenerState.DRAINING.text();
 
     /**
      * One listener.
@@ -58,7 +59,7 @@ public record BrokerReport(
         Map<String, String> problems = new TreeMap<>();
         layout.problems().forEach((key, problem) -> problems.put(ListenerLayoutKeys.listener(key), problem));
         rows.stream()
-                .filter(row -> row.state().equals(Waiting.STATE))
+                .filter(row -> row.state() == ListenerState.WAITING)
                 .forEach(row -> problems.put(row.name(), Waiting.problem(row.name(), row.cause())));
         Set<String> behind = layout.lists().differing(ListenerLists.of(live.current()));
         for (String key : live.failedKeys()) {
@@ -92,7 +93,7 @@ public record BrokerReport(
                         .map(one -> new Address(one.host(), one.port() == 0 ? row.port() : one.port()).toString())
                         .findFirst()
                         .orElse(""),
-                row.state(),
+                row.state().text(),
                 row.processors(),
                 row.connections(),
                 layout.source(row.name()).name().toLowerCase(Locale.ROOT),

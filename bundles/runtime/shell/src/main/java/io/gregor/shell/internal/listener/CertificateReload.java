@@ -5,6 +5,7 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerConfig;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.security.Certificates;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shell.internal.command.Caller;
@@ -170,7 +171,7 @@ public final class CertificateReload {
             return;
         }
         for (TransportView.ListenerRow row : present.listeners()) {
-            if (row.name().equals(listener) && row.state().equals(Waiting.STATE)) {
+            if (row.name().equals(listener) && row.state() == ListenerState.WAITING) {
                 throw new IllegalArgumentException(
                         Waiting.problem(listener, row.cause()) + "; it reads its stores when it opens" + wayOut);
             }

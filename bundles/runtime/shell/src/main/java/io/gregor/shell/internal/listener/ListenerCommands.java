@@ -81,7 +81,7 @@ public final class ListenerCommands implements CommandSet {
                                                         .orElse(""),
                                         row.protocol()),
                                 new Address(row.host(), row.port()),
-                                row.state(),
+                                row.state().text(),
                                 row.processors(),
                                 row.connections())
                         .with("host", row.host())

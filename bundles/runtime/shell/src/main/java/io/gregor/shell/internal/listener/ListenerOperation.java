@@ -6,6 +6,7 @@ import io.gregor.internal.change.LiveConfig.Outcome;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.LayoutChange;
@@ -111,7 +112,7 @@ public final class ListenerOperation implements PeerOperation {
                 plan(new LayoutChange(ListenerLayout.of(live, start), Scope.CLUSTER, call.values()));
         String interBroker = live.current().interBrokerListener().value();
         boolean isOpen = transport.listeners().stream()
-                .anyMatch(row -> row.name().equals(interBroker) && row.state().equals("open"));
+                .anyMatch(row -> row.name().equals(interBroker) && row.state() == ListenerState.OPEN);
         CompletableFuture<ApiError> release = within(ApiError.NONE);
         CompletableFuture<ApiError> prepared =
                 within(new ApiError(Errors.REQUEST_TIMED_OUT, "it is busy with another change: try again"));

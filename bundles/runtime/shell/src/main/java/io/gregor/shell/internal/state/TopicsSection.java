@@ -1,7 +1,6 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
-import io.gregor.internal.shell.Commands;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.topics.StateTopics;
@@ -119,10 +118,8 @@ final class TopicsSection implements Section {
     public void compare(FileValue wanted, Plan plan) {
         if (plan.prunes()) {
             if (!topics().allMatch(topic -> sees(topic.name()))) {
-                throw new StatusException(
-                        Commands.DENIED,
-                        "not allowed to principal=" + keys.caller().user()
-                                + ": --prune needs DESCRIBE and DESCRIBE_CONFIGS on all topics");
+                throw StatusException.denied("not allowed to principal="
+                        + keys.caller().user() + ": --prune needs DESCRIBE and DESCRIBE_CONFIGS on all topics");
             }
             List<String> others = topics().map(TopicImage::name)
                     .filter(name -> !wanted.children().containsKey(name))

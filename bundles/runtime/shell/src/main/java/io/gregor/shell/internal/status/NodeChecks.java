@@ -17,6 +17,7 @@ import io.gregor.internal.security.Certificates;
 import io.gregor.internal.status.Condition;
 import io.gregor.internal.storage.DirectoryRow;
 import io.gregor.internal.storage.LogDirectories;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.listener.Waiting;
@@ -82,7 +83,7 @@ public final class NodeChecks {
         List<Condition> found = new ArrayList<>();
         transports.stream()
                 .flatMap(one -> one.getValue().listeners().stream())
-                .filter(row -> row.state().equals(Waiting.STATE))
+                .filter(row -> row.state() == ListenerState.WAITING)
                 .forEach(row -> found.add(Condition.of(
                         CRITICAL,
                         Differences.LISTENER,

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.security.CertificateRow;
 import io.gregor.internal.security.Certificates;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.internal.transport.TransportView.ListenerRow;
-import io.gregor.shared.listener.Waiting;
 import io.gregor.shell.DocumentedNames;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -65,7 +65,7 @@ class CertificateCommandsTest {
 
     @Test
     void aListenerThatWaitsIsRefusedWithItsCause() {
-        ListenerRow row = new ListenerRow("SSL", "SSL", "b3", 9094, Waiting.STATE, 0, 0, "no key store");
+        ListenerRow row = new ListenerRow("SSL", "SSL", "b3", 9094, ListenerState.WAITING, 0, 0, "no key store");
         certificates.transport = (TransportView) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {TransportView.class}, (self, any, none) -> List.of(row));
 
