@@ -95,8 +95,16 @@ public interface LiveConfig {
      *
      * @param number a {@link JournalEntry#number}, or -1 for the last change of settings that was applied and not
      *     undone; only changes of settings can be undone
+     * @param notes the {@link EntryContext#notes} of the undo's own entry
      */
-    CompletableFuture<Outcome> undo(long number, String who, String source, boolean isDryRun);
+    CompletableFuture<Outcome> undo(
+            long number, String who, String source, boolean isDryRun, Map<String, String> notes);
+
+    /** What an undo finds in place of the values that a change has left. */
+    enum UndoObstacle {
+        CHANGED_SINCE,
+        AS_BEFORE
+    }
 
     /** Whether values apply to this node only, or are the default of the cluster. */
     enum Scope {
@@ -111,8 +119,26 @@ public interface LiveConfig {
      * @param source the source of the change: {@code admin} or {@code shell}
      * @param values the new value of each key, null to delete it
      * @param isDryRun whether the change is only prepared and validated, not stored
+     * @param notes the {@link EntryContext#notes} of its entry in the journal
      */
-    record Proposal(String who, String source, Scope scope, Map<String, @Nullable String> values, boolean isDryRun) {}
+    record Proposal(
+            String who,
+            String source,
+            Scope scope,
+            Map<String, @Nullable String> values,
+            boolean isDryRun,
+            Map<String, String> notes) {
+        /** A change that no command has made. */
+        public Proposal(
+                String who, String source, Scope scope, Map<String, @Nullable String> values, boolean isDryRun) {
+            this(who, source, scope, values, isDryRun, Map.of());
+        }
+
+        /** The same request with other values. */
+        public Proposal with(Map<String, @Nullable String> others) {
+            return new Proposal(who, source, scope, others, isDryRun, notes);
+        }
+    }
 
     /**
      * Stores a prepared change in the metadata log, or only validates it. The future completes with the controller's
@@ -132,6 +158,7 @@ public interface LiveConfig {
      * @param warnings the {@link PreparedChange#warnings} of a proposal, after its losses
      * @param losses those of the warnings that say which protection the change lifts
      * @param lockedOut the {@link PreparedChange#lockedOut} clients of this node
+     * @param obstacle why the values are not restored, if they are the reason for refusing an undo; else null
      */
     record Outcome(
             ApiError error,
@@ -139,7 +166,19 @@ public interface LiveConfig {
             CompletableFuture<String> after,
             List<String> warnings,
             List<String> losses,
-            List<KnownClient> lockedOut) {
+            List<KnownClient> lockedOut,
+            @Nullable UndoObstacle obstacle) {
+        /** An outcome that is not about the values of an undo. */
+        public Outcome(
+                ApiError error,
+                long number,
+                CompletableFuture<String> after,
+                List<String> warnings,
+                List<String> losses,
+                List<KnownClient> lockedOut) {
+            this(error, number, after, warnings, losses, lockedOut, null);
+        }
+
         /** An outcome without warnings. */
         public Outcome(ApiError error, long number, CompletableFuture<String> after) {
             this(error, number, after, List.of(), List.of(), List.of());

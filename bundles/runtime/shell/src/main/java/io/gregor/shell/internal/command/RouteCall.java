@@ -35,6 +35,10 @@ public record RouteCall(CommandSpec checked, Caller caller) {
                 notes.println("the console stops");
             } catch (Exception failed) {
                 status = status(failed);
+                if (status == StatusException.UNCONFIRMED
+                        && StatusException.kindOf(failed) != StatusException.Kind.DENIED) {
+                    printed = new Printed("", status);
+                }
                 notes.println(CommandRunner.message(failed));
             }
         }
@@ -75,6 +79,6 @@ public record RouteCall(CommandSpec checked, Caller caller) {
         if (checked.isOfPlugin() && failed.getCause() instanceof AuthorizationException) {
             return Commands.DENIED;
         }
-        return failed instanceof StatusException special ? special.status() : 1;
+        return StatusException.statusOf(failed);
     }
 }

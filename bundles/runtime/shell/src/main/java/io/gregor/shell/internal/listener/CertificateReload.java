@@ -1,9 +1,11 @@
 package io.gregor.shell.internal.listener;
 
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.ListenerConfig;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.security.Certificates;
+import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shell.internal.command.Caller;
@@ -169,7 +171,7 @@ public final class CertificateReload {
             return;
         }
         for (TransportView.ListenerRow row : present.listeners()) {
-            if (row.name().equals(listener) && row.state().equals(Waiting.STATE)) {
+            if (row.name().equals(listener) && row.state() == ListenerState.WAITING) {
                 throw new IllegalArgumentException(
                         Waiting.problem(listener, row.cause()) + "; it reads its stores when it opens" + wayOut);
             }
@@ -234,6 +236,6 @@ public final class CertificateReload {
                         Map.of(subject, after),
                         failures.isEmpty() ? Journal.State.APPLIED : Journal.State.OTHER,
                         failures.isEmpty() ? "applied" : "failed: " + Replies.byBroker(failures),
-                        LockOutWarnings.notes(lockedOut)));
+                        EntryContext.merged(caller.notes("certificates"), LockOutWarnings.notes(lockedOut))));
     }
 }

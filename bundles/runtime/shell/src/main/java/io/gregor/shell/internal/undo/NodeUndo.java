@@ -2,7 +2,6 @@ package io.gregor.shell.internal.undo;
 
 import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
-import io.gregor.internal.shell.Commands;
 import io.gregor.internal.shell.Need;
 import io.gregor.shell.internal.acl.AclChanges;
 import io.gregor.shell.internal.change.ChangeProgress;
@@ -13,6 +12,7 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.journal.EntryKind;
+import io.gregor.shell.internal.journal.Journals;
 import io.gregor.shell.internal.journal.Sighting;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.StatusException;
@@ -35,6 +35,7 @@ import org.osgi.service.component.annotations.Reference;
 /** Takes back an entry of this node's journal, whatever its kind. Immutable. */
 @Component(service = NodeUndo.class)
 public final class NodeUndo {
+    private final Journals journals;
     private final ChangeSubmitter settings;
     private final ClusterEditor editor;
     private final PluginCommands plugins;
@@ -43,6 +44,7 @@ public final class NodeUndo {
     /** Called by Declarative Services. */
     @Activate
     public NodeUndo(
+            @Reference Journals journals,
             @Reference ChangeSubmitter settings,
             @Reference ClusterEditor editor,
             @Reference PluginCommands plugins,
@@ -50,6 +52,7 @@ public final class NodeUndo {
             @Reference AclChanges acls,
             @Reference QuotaChanges quotas,
             @Reference TopicDeletions deletions) {
+        this.journals = journals;
         this.settings = settings;
         this.editor = editor;
         this.plugins = plugins;
@@ -62,8 +65,7 @@ public final class NodeUndo {
      */
     void requireRights(Caller caller, Sighting made) {
         if (made.kind() == EntryKind.ROLLOUT && !caller.isOwnUser()) {
-            throw new StatusException(
-                    Commands.DENIED,
+            throw StatusException.denied(
                     "an undo over HTTP changes no code: run change:undo " + made.id() + " in the shell of this node");
         }
         kindOf(made.entry()).ifPresent(kind -> kind.requireRights(caller, made.entry()));
@@ -75,19 +77,19 @@ public final class NodeUndo {
                     .filter(one -> one.name().equals(need))
                     .findFirst()
                     .flatMap(Need::operation)
-                    .orElseThrow(() -> new StatusException(
-                            Commands.DENIED,
+                    .orElseThrow(() -> StatusException.denied(
                             "not allowed to principal=" + caller.user() + ": this undo needs " + Need.OWNER.text()));
             caller.require(operation, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
         }
     }
 
     /** Makes the undo, or its dry run. {@code hasControllers} is for a rollout. */
-    Details run(Invocation call, Sighting own, boolean hasControllers) {
+    public Details run(Invocation call, Sighting own, boolean hasControllers) {
         JournalEntry entry = own.entry();
         if (own.kind() == EntryKind.ROLLOUT) {
             Map<String, String> notes = new HashMap<>(entry.context().notes());
-            notes.put(EntryContext.UNDONE_ROLLOUT, own.subject().split(" ", 2)[0]);
+            notes.put(EntryContext.UNDONE_ROLLOUT, own.rollout());
+            notes.remove(EntryContext.ACTION);
             return ChangeProgress.result(
                     Preview.none(),
                     null,
@@ -96,7 +98,8 @@ public final class NodeUndo {
         }
         return kindOf(entry)
                 .map(kind -> editor.undo(call, kind, entry))
-                .orElseGet(() -> settings.undo(call, entry.number()));
+                .orElseGet(() ->
+                        settings.undo(call, entry.number(), journals.local().ownEntries()));
     }
 
     private Optional<EditKind> kindOf(JournalEntry entry) {
