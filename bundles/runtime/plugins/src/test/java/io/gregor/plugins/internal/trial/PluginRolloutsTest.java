@@ -154,16 +154,20 @@ class PluginRolloutsTest {
         Path next = Folders.protect(
                 Files.writeString(Files.createDirectory(home.resolve("new")).resolve("a.cfg"), "key=new"));
         Folders.protect(next.getParent());
-        Map<String, String> arguments = Map.of(RolloutKind.PLUGIN, next.toString());
-        Change change = rollouts.read(arguments);
-        assertThat(rollouts.read(arguments).value(Change.DIGEST)).isNotEqualTo(change.value(Change.DIGEST));
+        assertThatThrownBy(() -> rollouts.read(Map.of(RolloutKind.PLUGIN, next.toString())))
+                .hasMessageContaining("no plugin reads file=a.cfg");
+        Map<String, String> withPlugin =
+                Map.of(RolloutKind.PLUGIN, next + RolloutKind.SEPARATOR + framework.jar(framework.next(NAME)));
+        Change change = rollouts.read(withPlugin).all().get(0);
+        assertThat(rollouts.read(withPlugin).all().get(0).value(Change.DIGEST))
+                .isNotEqualTo(change.value(Change.DIGEST));
         String guessed = PluginFiles.digest(deployed);
 
         Candidate rollout = rollouts.prepare(change, TERMS);
         rollout.keep();
 
         assertThat(deployed).hasContent("key=new");
-        assertThat(rollouts.read(arguments))
+        assertThat(rollouts.read(withPlugin).all().get(0))
                 .as("the same values keep their digest")
                 .isEqualTo(change);
         assertThat(rollout.notes().values()).doesNotContain(guessed, PluginFiles.digest(next));
