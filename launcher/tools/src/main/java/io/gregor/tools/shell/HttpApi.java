@@ -46,6 +46,11 @@ final class HttpApi implements AutoCloseable {
     private static final int MAX_PACKED_BYTES = 1 << 20;
     private static final Duration SESSION_LIMIT = Duration.ofSeconds(30);
     private static final Duration PROGRESS = Duration.ofSeconds(15);
+
+    /** With this header, a request promises a probe every few seconds. The node stops applying a file when they cease. */
+    private static final String HEARTBEAT = "Gregor-Heartbeat";
+
+    private static final long HEARTBEAT_MS = 3_000;
     private static final ObjectMapper JSON =
             new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
 
@@ -137,7 +142,9 @@ final class HttpApi implements AutoCloseable {
      */
     Response run(String command, List<String> arguments, LongConsumer waiting) throws IOException {
         String path = "/" + command.replace(':', '/');
-        Response response = send(post(path, Map.of("arguments", arguments)), waiting);
+        HttpRequest.Builder request = post(path, Map.of("arguments", arguments));
+        Response response =
+                send(command.equalsIgnoreCase("state:apply") ? request.header(HEARTBEAT, "true") : request, waiting);
         if (response.status() != WRONG_METHOD) {
             return response;
         }
@@ -177,7 +184,8 @@ final class HttpApi implements AutoCloseable {
         AtomicBoolean hasBegun = new AtomicBoolean();
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         Watchdog watchdog = new Watchdog(() -> hasBegun.get() ? new CompletableFuture<>() : probe(), timing.clockMs());
-        CompletableFuture<HttpResponse<Void>> sent = client.sendAsync(request.build(), head -> {
+        HttpRequest built = request.build();
+        CompletableFuture<HttpResponse<Void>> sent = client.sendAsync(built, head -> {
             hasBegun.set(true);
             watchdog.hear();
             return HttpResponse.BodySubscribers.ofByteArrayConsumer(part -> {
@@ -186,7 +194,14 @@ final class HttpApi implements AutoCloseable {
             });
         });
         try (watchdog) {
-            return read(await(sent, watchdog, startMs, waiting), body.toByteArray());
+            return read(
+                    await(
+                            sent,
+                            watchdog,
+                            startMs,
+                            waiting,
+                            built.headers().firstValue(HEARTBEAT).isPresent()),
+                    body.toByteArray());
         } catch (SilentNodeException frozen) {
             key.set(""); // a logout would wait too
             throw frozen;
@@ -200,15 +215,22 @@ final class HttpApi implements AutoCloseable {
         return client.sendAsync(request("/status").build(), HttpResponse.BodyHandlers.discarding());
     }
 
-    private <T> T await(CompletableFuture<T> response, Watchdog watchdog, long startMs, LongConsumer waiting)
+    private <T> T await(
+            CompletableFuture<T> response, Watchdog watchdog, long startMs, LongConsumer waiting, boolean beats)
             throws IOException {
         long reportedMs = 0;
+        long beatMs = 0;
+        CompletableFuture<?> beat = CompletableFuture.completedFuture(null);
         while (true) {
             try {
                 return response.get(timing.checkMs(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException running) {
                 watchdog.check();
                 long waitedMs = timing.clockMs().getAsLong() - startMs;
+                if (beats && beat.isDone() && waitedMs - beatMs >= HEARTBEAT_MS) {
+                    beatMs = waitedMs;
+                    beat = probe();
+                }
                 if (waitedMs - reportedMs >= PROGRESS.toMillis()) {
                     reportedMs = waitedMs - waitedMs % PROGRESS.toMillis();
                     waiting.accept(TimeUnit.MILLISECONDS.toSeconds(reportedMs));

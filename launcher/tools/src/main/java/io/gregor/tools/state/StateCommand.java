@@ -9,9 +9,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs {@code state:export}, {@code state:diff} or {@code state:apply} over the socket or over HTTP. Owned by the main thread. */
@@ -52,17 +50,21 @@ public record StateCommand(Sender sender, PrintStream out, PrintStream err) {
     }
 
     private int sendFile(List<String> words) throws IOException {
-        Optional<String> name = IntStream.range(1, words.size())
-                .filter(at -> !words.get(at).startsWith("-") && !TAKE_VALUE.contains(words.get(at - 1)))
-                .mapToObj(words::get)
-                .findFirst();
-        if (name.isEmpty() || words.contains("--content")) {
+        List<String> names = new ArrayList<>();
+        List<String> options = new ArrayList<>();
+        for (int at = 1; at < words.size(); at++) {
+            boolean isName = !words.get(at).startsWith("-") && !TAKE_VALUE.contains(words.get(at - 1));
+            (isName ? names : options).add(words.get(at));
+        }
+        if (names.isEmpty() || words.contains("--content")) {
             return sender.send(words, out);
         }
-        List<String> all = new ArrayList<>(words);
+        List<String> all = new ArrayList<>(List.of(words.get(0)));
         try {
-            StateFile file = StateFile.read(name.get());
-            all.addAll(1, List.of("--content", file.content(), "--files", file.files()));
+            List<StateFile> files = StateFiles.read(names);
+            files.forEach(file -> all.addAll(List.of("--content", file.content(), "--files", file.files())));
+            files.forEach(file -> all.add(file.name()));
+            all.addAll(options);
         } catch (IllegalArgumentException wrong) {
             err.println(Printable.of(String.valueOf(wrong.getMessage())));
             return FAILED;

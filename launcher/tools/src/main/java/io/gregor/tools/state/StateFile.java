@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A file of the cluster's state, as the node gets it. In its JSON, each key stands on the line that it has in the file, so the
@@ -72,6 +73,15 @@ final class StateFile {
 
     private static String reason(IOException fault) {
         return fault instanceof NoSuchFileException ? "does not exist" : "cannot be read: " + fault;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** The schemas, plugins and libraries that it names. */
+    Stream<Path> named() {
+        return files.keySet().stream().map(Path.of(name)::resolveSibling);
     }
 
     /** What the file says, as JSON. */

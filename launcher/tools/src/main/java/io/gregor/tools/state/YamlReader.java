@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
 import org.snakeyaml.engine.v2.common.Anchor;
@@ -23,7 +24,7 @@ import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
- * Reads YAML or JSON from the parser's events. It resolves no types, so {@code no} and {@code 010} stay as they were typed. No
+ * Reads YAML or JSON from the parser's events. It resolves no type but null, so {@code no} and {@code 010} stay as they were typed. No
  * message quotes the file, which may hold secrets. Owned by the main thread.
  */
 final class YamlReader {
@@ -32,31 +33,34 @@ final class YamlReader {
 
     private static final String MERGE = "<<";
     private static final String TEXT_TAG = "tag:yaml.org,2002:str";
+    private static final Pattern JSON = Pattern.compile("\\s*\\{(\\s*\"|\\r?\n)");
+    private static final Set<String> NO_VALUE = Set.of("~", "null", "Null", "NULL");
 
     private final String file;
+    private final List<String> lines;
     private final Iterator<Event> events;
     private final Map<Anchor, Node> anchors = new HashMap<>();
     private int values;
     private int line = 1;
 
-    private YamlReader(String file, Iterator<Event> events) {
+    private YamlReader(String file, List<String> lines, Iterator<Event> events) {
         this.file = file;
+        this.lines = lines;
         this.events = events;
     }
 
     /** Throws an {@link IllegalArgumentException} with the file and the line. */
     static Node read(String file, String text) {
         // JSON has tabs only between its values, and may be indented with them.
-        String yaml =
-                text.stripLeading().startsWith("{\"") || text.stripLeading().startsWith("{\n")
-                        ? text.replace('\t', ' ')
-                        : text;
+        String yaml = JSON.matcher(text).lookingAt() ? text.replace('\t', ' ') : text;
         LoadSettings settings = LoadSettings.builder()
                 .setCodePointLimit(Integer.MAX_VALUE)
                 .setBufferSize(Math.max(1024, yaml.length() / 64)) // the parser copies a long value for each buffer
                 .build();
-        YamlReader reader =
-                new YamlReader(file, new Parse(settings).parseString(yaml).iterator());
+        YamlReader reader = new YamlReader(
+                file,
+                yaml.lines().toList(),
+                new Parse(settings).parseString(yaml).iterator());
         try {
             return reader.document();
         } catch (MarkedYamlEngineException malformed) {
@@ -164,12 +168,19 @@ final class YamlReader {
     }
 
     private Node text(ScalarEvent scalar) {
-        boolean isFolded =
-                scalar.getEndMark().filter(end -> end.getLine() >= line).isPresent();
-        if (scalar.isPlain() && isFolded && scalar.getValue().contains(" - ")) {
-            throw wrong(file, line + 1, "it would continue the value above; indent the entries of a list alike");
+        if (!scalar.isPlain()) {
+            return new Node.Text(line, scalar.getValue());
         }
-        return new Node.Text(line, scalar.isPlain() && scalar.getValue().isEmpty() ? null : scalar.getValue());
+        int last = Math.min(
+                lines.size(), scalar.getEndMark().map(end -> end.getLine() + 1).orElse(line));
+        for (int next = line + 1; next <= last && scalar.getValue().contains(" - "); next++) {
+            if (lines.get(next - 1).stripLeading().startsWith("- ")) {
+                throw wrong(file, next, "it would continue the value above; indent the entries of a list alike");
+            }
+        }
+        boolean isNothing =
+                scalar.getValue().isEmpty() || (scalar.getTag().isEmpty() && NO_VALUE.contains(scalar.getValue()));
+        return new Node.Text(line, isNothing ? null : scalar.getValue());
     }
 
     private Node items(int depth) {

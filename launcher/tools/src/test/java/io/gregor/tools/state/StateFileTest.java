@@ -41,9 +41,42 @@ class StateFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"no", "off", "010", "1e3", "0x1F", "1.10", "null", "~", "12:30", "2027-01-03", "1_000"})
+    @ValueSource(strings = {"no", "off", "010", "1e3", "0x1F", "1.10", "nil", "12:30", "2027-01-03", "1_000"})
     void aValueArrivesAsItWasTyped(String typed) throws IOException {
         assertThat(content("on: " + typed)).isEqualTo("{\"on\":\"" + typed + "\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "~", "Null", "NULL"})
+    void nullIsNoValueUnlessItIsQuoted(String typed) throws IOException {
+        assertThat(content("null: " + typed)).isEqualTo("{\"null\":null}");
+        assertThat(content("a: '" + typed + "'"))
+                .isEqualTo(content("a: !!str " + typed))
+                .isEqualTo("{\"a\":\"" + typed + "\"}");
+    }
+
+    @Test
+    void aFoldedValueMayHaveAMinusAndJsonMayHaveTabs() throws IOException {
+        assertThat(content("rule:\n- a - b\n  == c\n")).contains("\"a - b == c\"");
+        assertThat(content("{ \"a\":\n\t{\n\t\t\"b\": 1}}")).isEqualTo("{\"a\":{\n\n\"b\":\"1\"}}");
+    }
+
+    @Test
+    void aFolderStandsForItsFilesWithoutSchemasAndHiddenOnes() throws IOException {
+        Files.writeString(folder.resolve("b.yaml"), "topics: {b: {contract: {json-schema: order.json}}}");
+        Files.writeString(folder.resolve("a.json"), "{\"topics\": {}}");
+        Files.writeString(folder.resolve("order.json"), "{\"type\": \"object\"}");
+        Files.writeString(folder.resolve(".pipeline.yml"), "stages: []");
+        Files.writeString(folder.resolve("README.md"), "text");
+
+        assertThat(StateFiles.read(List.of(folder.toString(), folder + "/./b.yaml")))
+                .map(StateFile::name)
+                .containsExactly(folder + "/a.json", folder + "/b.yaml");
+
+        Files.writeString(folder.resolve("c.yml"), "a: [");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StateFiles.read(List.of(folder.toString())))
+                .withMessageContaining("c.yml line=1");
     }
 
     @Test

@@ -1,0 +1,83 @@
+package io.gregor.tools.state;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds and reads the files that the arguments of a command name. Immutable. */
+final class StateFiles {
+    static final int MAX_FILES = 1_000;
+
+    /** No hidden file is one, such as the configuration of a pipeline. */
+    private static final Pattern IN_FOLDER = Pattern.compile("[^.].*\\.(ya?ml|json)");
+
+    private StateFiles() {}
+
+    /** Reads each file once, or throws an {@link IllegalArgumentException} with one line for the user. */
+    static List<StateFile> read(List<String> arguments) {
+        Map<Path, StateFile> all = new LinkedHashMap<>();
+        Map<Path, IllegalArgumentException> unreadable = new LinkedHashMap<>();
+        Set<Path> maybeSchemas = new HashSet<>();
+        long bytes = 0;
+        for (String argument : arguments) {
+            boolean isFolder = Files.isDirectory(Path.of(argument));
+            for (String name : isFolder ? inFolder(argument) : List.of(argument)) {
+                Path path = identity(Path.of(name));
+                if (isFolder && name.endsWith(".json")) {
+                    maybeSchemas.add(path);
+                }
+                try {
+                    StateFile file = all.computeIfAbsent(path, first -> StateFile.read(name));
+                    bytes += file.content().length();
+                } catch (IllegalArgumentException wrong) {
+                    unreadable.put(path, wrong);
+                }
+                if (all.size() > MAX_FILES || (all.size() > 1 && bytes > StateFile.MAX_BYTES)) {
+                    throw new IllegalArgumentException("one command takes at most files=" + MAX_FILES + " with bytes="
+                            + StateFile.MAX_BYTES + " as JSON; apply them in parts");
+                }
+            }
+        }
+        // A JSON file in a folder is a schema if another file names it.
+        maybeSchemas.retainAll(all.values().stream()
+                .flatMap(StateFile::named)
+                .map(StateFiles::identity)
+                .collect(Collectors.toSet()));
+        all.keySet().removeAll(maybeSchemas);
+        unreadable.keySet().removeAll(maybeSchemas);
+        if (!unreadable.isEmpty()) {
+            throw unreadable.values().iterator().next();
+        }
+        return List.copyOf(all.values());
+    }
+
+    private static Path identity(Path path) {
+        return path.toAbsolutePath().normalize();
+    }
+
+    private static List<String> inFolder(String folder) {
+        try (Stream<Path> entries = Files.list(Path.of(folder))) {
+            List<String> names = entries.filter(path ->
+                            IN_FOLDER.matcher(path.getFileName().toString()).matches() && !Files.isDirectory(path))
+                    .map(Path::toString)
+                    .sorted()
+                    .toList();
+            if (names.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "folder=" + folder + " has no file that ends in .yaml, .yml or .json");
+            }
+            return names;
+        } catch (IOException | UncheckedIOException fault) {
+            throw new IllegalArgumentException("folder=" + folder + " cannot be read: " + fault, fault);
+        }
+    }
+}
