@@ -2,6 +2,7 @@ package io.gregor.internal.shell;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.RequestContext;
@@ -30,6 +31,15 @@ public interface Invoker {
      * @throws IllegalArgumentException if the route refuses it
      */
     default <T> T throughRoute(CommandSpec command, List<String> words, Supplier<T> run) {
+        throw new IllegalArgumentException("command=" + command.name() + " cannot be run by this command");
+    }
+
+    /**
+     * As {@link #throughRoute}, for a command of the shell that runs together with others. It makes the checks of the route now.
+     *
+     * @return writes the line of the audit log; call it once, with whether the command has succeeded
+     */
+    default Consumer<Boolean> admit(CommandSpec command, List<String> words) {
         throw new IllegalArgumentException("command=" + command.name() + " cannot be run by this command");
     }
 }

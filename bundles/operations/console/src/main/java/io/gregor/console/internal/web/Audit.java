@@ -70,23 +70,32 @@ final class Audit {
     <T> T change(CommandSpec command, Call call, Rights rights, Arguments words, Function<List<String>, T> change)
             throws IOException {
         Errors outcome = Errors.INVALID_REQUEST;
-        List<String> shown = List.of();
+        List<String> arguments = List.of();
         try {
-            List<String> arguments = words.read();
-            shown = new PublicWords(command.auditedWords(), command.httpOptions()).shown(arguments);
+            arguments = words.read();
             T reply = change.apply(arguments);
             outcome = Errors.NONE;
             return reply;
         } catch (Refusal refusal) {
-            outcome = refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : outcome;
+            outcome = outcome(refusal);
             throw refusal;
         } finally {
-            String who = rights.user().who();
-            write(call, who, command.name(), shown, outcome);
-            if (events.isFollowed()) {
-                events.publish(new CommandEvent(
-                        config.get().nodeId(), now(), who, call.address(), command.name(), shown, outcome.name()));
-            }
+            report(command, call, rights, arguments, outcome);
+        }
+    }
+
+    static Errors outcome(Refusal refusal) {
+        return refusal.status() == Refusal.FORBIDDEN ? Errors.CLUSTER_AUTHORIZATION_FAILED : Errors.INVALID_REQUEST;
+    }
+
+    /** Reports the outcome of a change. */
+    void report(CommandSpec command, Call call, Rights rights, List<String> arguments, Errors outcome) {
+        List<String> shown = new PublicWords(command.auditedWords(), command.httpOptions()).shown(arguments);
+        String who = rights.user().who();
+        write(call, who, command.name(), shown, outcome);
+        if (events.isFollowed()) {
+            events.publish(new CommandEvent(
+                    config.get().nodeId(), now(), who, call.address(), command.name(), shown, outcome.name()));
         }
     }
 

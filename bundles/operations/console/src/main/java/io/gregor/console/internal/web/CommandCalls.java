@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
 
@@ -30,10 +31,14 @@ import org.apache.kafka.common.resource.ResourceType;
 final class CommandCalls {
 
     private static final String UNDO = "change:undo";
+    private static final String EXPORT = "state:export";
     private static final int MISUSED = 2;
     private static final int LARGE_TABLES_AT_ONCE = 2;
     private static final int FILES_AT_ONCE = 2;
     private static final long WAIT_S = 20;
+
+    /** As long as a file waits for another one in the shell. */
+    private static final long FILE_WAIT_S = 60;
 
     /** Half of the API's threads, so that the console can still remove a plugin whose commands hang. */
     private static final int OF_PLUGINS_AT_ONCE = 8;
@@ -47,6 +52,7 @@ final class CommandCalls {
     private final Semaphore largeTables = new Semaphore(LARGE_TABLES_AT_ONCE, true);
 
     private final Semaphore files = new Semaphore(FILES_AT_ONCE, true);
+    private final Heartbeats heartbeats = new Heartbeats(System::nanoTime);
     private final Supplier<Optional<Commands>> commands;
     private final Users users;
     private final Audit audit;
@@ -94,9 +100,9 @@ final class CommandCalls {
 
     /** The turn comes before the body is unpacked, because a file may take a part of the heap. */
     private Reply runWithFile(CommandSpec command, Call call, Rights rights) throws IOException {
-        take(files, WAIT_S, "other files are being compared or applied: try again");
-        try {
-            Invoker user = new FileUser(rights, call);
+        take(files, FILE_WAIT_S, "other files are being compared or applied: try again");
+        try (Heartbeats.Client client = heartbeats.watch(call.sessionKey())) {
+            Invoker user = new FileUser(rights, call, client);
             return audit.change(
                     command,
                     call,
@@ -110,10 +116,7 @@ final class CommandCalls {
 
     /** Runs a command if its route accepts the user and the arguments. */
     private <T> T admitted(CommandSpec command, List<String> arguments, Rights rights, Supplier<T> run) {
-        require(rights, command.console(), command.name());
-        if (!command.isOfPlugin()) {
-            check(command, arguments, rights);
-        }
+        requireAccepted(command, arguments, rights);
         Optional<Semaphore> turn = takeTurn(command);
         try {
             return run.get();
@@ -122,22 +125,57 @@ final class CommandCalls {
         }
     }
 
+    private static void requireAccepted(CommandSpec command, List<String> arguments, Rights rights) {
+        require(rights, command.console(), command.name());
+        if (!command.isOfPlugin()) {
+            check(command, arguments, rights);
+        }
+    }
+
+    /** Notes that a client is still there. */
+    void hear(Call call) {
+        heartbeats.hear(call.sessionKey());
+    }
+
     /** The user of a command that runs other commands. Owned by the thread of the request. */
     private final class FileUser implements Invoker {
         private final Rights rights;
         private final Call call;
+        private final Heartbeats.Client client;
 
-        FileUser(Rights rights, Call call) {
+        FileUser(Rights rights, Call call, Heartbeats.Client client) {
             this.rights = rights;
             this.call = call;
+            this.client = client;
+        }
+
+        /** A client that is interrupted logs out, and one that is killed falls silent. */
+        private void requireClient() {
+            if (users.sessions().find(call.sessionKey()).isEmpty()) {
+                throw new IllegalArgumentException("not allowed to go on, because the session has ended");
+            }
+            if (client.isSilent() && call.header(Heartbeats.HEADER).isPresent()) {
+                throw new IllegalArgumentException(
+                        "not allowed to go on, because the client has been silent for seconds="
+                                + Heartbeats.LIMIT.toSeconds());
+            }
+        }
+
+        @Override
+        public Consumer<Boolean> admit(CommandSpec command, List<String> words) {
+            requireClient();
+            try {
+                requireAccepted(command, words, rights);
+            } catch (Refusal refusal) {
+                audit.report(command, call, rights, words, Audit.outcome(refusal));
+                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+            }
+            return isDone -> audit.report(command, call, rights, words, isDone ? Errors.NONE : Errors.INVALID_REQUEST);
         }
 
         @Override
         public <T> T throughRoute(CommandSpec command, List<String> words, Supplier<T> run) {
-            // A client that is interrupted logs out, and nothing else tells the node that it has left.
-            if (users.sessions().find(call.sessionKey()).isEmpty()) {
-                throw new IllegalArgumentException("not allowed to go on, because the session has ended");
-            }
+            requireClient();
             try {
                 return audit.change(command, call, rights, () -> words, same -> admitted(command, words, rights, run));
             } catch (Refusal | IOException refusal) {
@@ -213,7 +251,11 @@ final class CommandCalls {
         if (command.takesFile()) {
             return; // each of its steps is checked
         }
-        if (command.console() == Need.LOGIN && !rights.seesAll() && !arguments.isEmpty()) {
+        // An export chooses by its prefix among what the user may see.
+        if (command.console() == Need.LOGIN
+                && !rights.seesAll()
+                && !arguments.isEmpty()
+                && !command.name().equals(EXPORT)) {
             throw new Refusal(
                     Refusal.FORBIDDEN,
                     command.name() + " takes no arguments from a user under ACLs, because a filter would reveal hidden"

@@ -126,6 +126,7 @@ public final class Routes {
     }
 
     private Object status(Call call) {
+        commands.hear(call);
         Readiness.State state = backend.readiness().state();
         boolean takesSecrets = guards.get().takesSecrets(call.isPrivate());
         return new Status(
