@@ -153,10 +153,11 @@ class StateFileIT {
         assertThat(applied)
                 .containsSubsequence(
                         "plugin:enable",
+                        "--deny",
                         "topic:create",
                         "transforms.hash.key=[hidden]",
                         "transform:set",
-                        "--deny",
+                        "topic:unset payments",
                         "acl:add User:alice",
                         "listener:add")
                 .doesNotContain(HASH_KEY);
@@ -242,8 +243,8 @@ class StateFileIT {
         assertThat(ended(0, as("alice", "state:export", "")))
                 .contains("pay-out", "mask-all-except")
                 .doesNotContain("salaries", "checkout", "FILED");
-        assertThat(ended(1, as("alice", "state:diff", own, "--prune")))
-                .contains("--prune needs DESCRIBE")
+        assertThat(ended(0, as("alice", "state:diff", own, "--prune")))
+                .contains("topics=payments are not in the file")
                 .doesNotContain("salaries");
         assertThat(ended(1, as("alice", "state:diff", "topics: {salaries: {partitions: 1}}")))
                 .contains("not allowed to principal=User:alice");

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
  * no node has and no request can name. See docs/design/plugin-api.md. Immutable.
  */
 public final class PluginTopicConfigs {
+    /** A filter that no plugin has. So every broker refuses the reads and writes of a topic that needs it. */
+    public static final String CLOSING_FILTER = "awaited-rules";
+
+    /** The key that closes a new topic until it has its rules. */
+    public static final String CLOSED = "filter." + CLOSING_FILTER + ".closed";
+
     private static final String FILTER = "filter.";
     private static final String PLUGIN = "plugin.";
     private static final Pattern STORED = Pattern.compile("([\\w-]{22})/(.+)");

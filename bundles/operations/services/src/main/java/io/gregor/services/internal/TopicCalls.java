@@ -4,6 +4,7 @@ import io.gregor.api.cluster.Topics;
 import io.gregor.internal.resident.services.Following;
 import io.gregor.internal.resident.services.ServicesState;
 import io.gregor.shared.produce.AppendTerms;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -147,6 +149,13 @@ final class TopicCalls implements Topics {
         Topic.validate(following.topic());
         Objects.requireNonNull(following.start(), "start");
         check(following);
+        // A command that tries a rule on a new topic would otherwise wait for the records, and the topic for that rule.
+        if (following.caller() != null
+                && PluginTopicConfigs.of(parts.node().image(), following.topic())
+                        .containsKey(PluginTopicConfigs.CLOSED)) {
+            throw new ReplicaNotAvailableException(
+                    "topic=" + following.topic() + " is new, and is closed until it has its rules");
+        }
         synchronized (this) {
             long alike = shared.followings().stream()
                     .filter(other -> (other.caller() == null) == (following.caller() == null))

@@ -100,6 +100,9 @@ record TopicCheck(Map<String, Owner> owners, MetadataImage image, int controller
     }
 
     private ConfigDef definition(String key) {
+        if (key.equals(PluginTopicConfigs.CLOSED)) {
+            return new ConfigDef().define(key, ConfigDef.Type.BOOLEAN, false, ConfigDef.Importance.LOW, "");
+        }
         Owner owner = owners.get(PluginTopicConfigs.prefix(key));
         if (owner == null) {
             throw new InvalidConfigurationException(PluginTopicChanges.NO_PLUGIN + key

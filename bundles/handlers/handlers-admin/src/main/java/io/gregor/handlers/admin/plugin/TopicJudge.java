@@ -73,6 +73,7 @@ public final class TopicJudge implements TopicProtection {
         Map<String, Owner> running = owners.get();
         Stream<String> ofAbsent = PluginTopicConfigs.filterNames(change.before().keySet()).stream()
                 .sorted()
+                .filter(name -> !name.equals(PluginTopicConfigs.CLOSING_FILTER))
                 .filter(name -> !running.containsKey("filter." + name + "."))
                 .map(name -> UNJUDGED + "the plugin of filter=" + name
                         + " does not run on this broker, and cannot judge it");

@@ -1,6 +1,7 @@
 package io.gregor.dispatch.internal.filter;
 
 import io.gregor.shared.time.LogPause;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -18,6 +19,10 @@ final class MissingFilters {
 
     /** Returns the reason for the client. */
     String report(String topic, String name) {
+        if (name.equals(PluginTopicConfigs.CLOSING_FILTER)) {
+            // It is no fault of this broker, and the status names the topic if it lasts.
+            return "topic=" + topic + " is new, and is closed until it has its rules";
+        }
         String reason = "topic=" + topic + " needs the record filter " + name + ", which this broker lacks";
         if (logPause.isDue()) {
             LOGGER.error(

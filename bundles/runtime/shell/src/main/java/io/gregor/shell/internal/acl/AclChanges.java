@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shell.internal.batch.Batch;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
 import io.gregor.shell.internal.change.ClusterEdit;
@@ -14,9 +15,11 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -46,6 +49,9 @@ public final class AclChanges implements EditKind {
     private final ClusterEditor editor;
     private final NodeConfig node;
 
+    /** Kafka copies them for each call. */
+    private final Map<String, Object> settings;
+
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Authorization> authorizations = List.of();
 
@@ -58,14 +64,25 @@ public final class AclChanges implements EditKind {
         this.editor = editor;
         this.brokers = brokers;
         this.node = node;
+        this.settings = node.values().originals();
     }
 
     public Details add(Caller caller, ParsedArguments words) {
-        return make(caller, words, present -> AclChange.adding(new AclWords(words).toAdd(), present));
+        return make(caller, words, true);
     }
 
     public Details remove(Caller caller, ParsedArguments words) {
-        return make(caller, words, present -> AclChange.removing(new AclWords(words).named(), present));
+        return make(caller, words, false);
+    }
+
+    /** Whether everyone may use a resource that has no ACL, under these settings of a node. */
+    public static boolean isOpenWithoutAcls(Map<String, ?> settings) {
+        return AclReview.isOpenWithoutAcls(settings);
+    }
+
+    /** Begins several runs of {@code acl:add}, or else of {@code acl:remove}. */
+    public Batch<?> batch(boolean isAddition) {
+        return new Edits(isAddition);
     }
 
     @Override
@@ -84,23 +101,70 @@ public final class AclChanges implements EditKind {
 
     @Override
     public ClusterEdit planUndo(JournalEntry entry, ParsedArguments words) {
-        return reviewed(words, present -> AclChange.undoing(entry, present));
+        List<AclReview.Login> nodes = brokers.with(this::connectedNodes);
+        Set<AclBinding> present = present();
+        return reviewed(AclChange.undoing(entry, present), words, new AclIndex(present), nodes);
     }
 
-    private Details make(Caller caller, ParsedArguments words, Function<Set<AclBinding>, AclChange> plan) {
+    private Details make(Caller caller, ParsedArguments words, boolean isAddition) {
         requireRights(caller);
-        return editor.make(caller, () -> reviewed(words, plan), words.has("--dry-run"))
+        return editor.make(caller, () -> new Edits(isAddition).plan(words), words.has("--dry-run"))
                 .result();
     }
 
-    private Edit reviewed(ParsedArguments words, Function<Set<AclBinding>, AclChange> plan) {
-        List<AclReview.Login> nodes = brokers.with(this::connectedNodes);
-        Set<AclBinding> present = present();
-        AclChange change = plan.apply(present);
+    /** Owned by the thread that runs the command. */
+    private final class Edits implements Batch<Edit> {
+        private final boolean isAddition;
+        private final List<AclReview.Login> nodes = brokers.with(AclChanges.this::connectedNodes);
+        private final AclIndex index = new AclIndex(present());
+
+        Edits(boolean isAddition) {
+            this.isAddition = isAddition;
+        }
+
+        @Override
+        public Edit plan(Caller caller, ParsedArguments words) {
+            requireRights(caller);
+            return plan(words);
+        }
+
+        Edit plan(ParsedArguments words) {
+            AclWords typed = new AclWords(words);
+            AclChange change = isAddition
+                    ? AclChange.adding(typed.toAdd(), index.like(typed.named()))
+                    : AclChange.removing(typed.named(), index.like(typed.named()));
+            Edit edit = reviewed(change, words, index, nodes);
+            index.apply(change);
+            return edit;
+        }
+
+        @Override
+        public int records(Edit edit) {
+            return edit.change().acls().size();
+        }
+
+        @Override
+        public List<ClusterEdit.Stored> send(BrokerCalls calls, int brokerId, List<Edit> edits, boolean isDryRun) {
+            return Edit.sendAll(calls, brokerId, edits, isDryRun);
+        }
+
+        @Override
+        public String refusal(Edit edit) {
+            return "refused, nothing was changed";
+        }
+
+        @Override
+        public BiPredicate<Edit, Subjects> seenIn(MetadataImage image) {
+            Set<AclBinding> present = present();
+            return (edit, stored) -> edit.change().isSeenIn(stored, present);
+        }
+    }
+
+    private Edit reviewed(AclChange change, ParsedArguments words, AclIndex index, List<AclReview.Login> nodes) {
         if (change.acls().isEmpty()) {
             return new Edit(change, change.warnings(), this::present);
         }
-        AclReview review = new AclReview(change, present, node.values().originals());
+        AclReview review = new AclReview(change, index.around(change, nodes), settings);
         List<String> warnings = new ArrayList<>(review.objections(nodes));
         if (!warnings.isEmpty() && !words.has("--force")) {
             throw new IllegalArgumentException(
@@ -118,10 +182,31 @@ public final class AclChanges implements EditKind {
             return change.subjects();
         }
 
-        /** Kafka has no request that only validates ACLs. The authorizer may refuse some and take the others. */
         @Override
         public Stored send(BrokerCalls calls, int brokerId, boolean isDryRun) {
-            List<ApiError> results = isDryRun || change.acls().isEmpty() ? List.of() : change.send(calls, brokerId);
+            return sendAll(calls, brokerId, List.of(this), isDryRun).get(0);
+        }
+
+        /** Kafka has no request that only validates ACLs. The edits are all additions, or all removals. */
+        static List<Stored> sendAll(BrokerCalls calls, int brokerId, List<Edit> edits, boolean isDryRun) {
+            List<AclBinding> all =
+                    edits.stream().flatMap(edit -> edit.change.acls().stream()).toList();
+            if (isDryRun || all.isEmpty()) {
+                return Collections.nCopies(edits.size(), new Stored(new Subjects(Map.of(), Map.of())));
+            }
+            List<ApiError> results = new AclChange(edits.get(0).change.isAddition(), all).send(calls, brokerId);
+            List<Stored> stored = new ArrayList<>();
+            int from = 0;
+            for (Edit edit : edits) {
+                int to = from + edit.change.acls().size();
+                stored.add(edit.stored(results.subList(from, to)));
+                from = to;
+            }
+            return stored;
+        }
+
+        /** The authorizer may refuse some and take the others. */
+        private Stored stored(List<ApiError> results) {
             List<AclBinding> made = IntStream.range(0, results.size())
                     .filter(at -> results.get(at).isSuccess())
                     .mapToObj(change.acls()::get)
@@ -167,6 +252,7 @@ public final class AclChanges implements EditKind {
                         row -> ServerConnectionId.fromString(row.id())
                                 .flatMap(id -> AclReview.Login.of(row.principal(), id.remoteHost()))
                                 .stream())
+                .distinct()
                 .toList();
     }
 }

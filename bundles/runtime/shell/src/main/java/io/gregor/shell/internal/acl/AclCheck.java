@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
 import org.apache.kafka.common.acl.AclBinding;
@@ -80,6 +82,16 @@ public record AclCheck(
                     "resource=" + resource + " must look like topic:orders, group:g or cluster");
         }
         return new Resource(type, isCluster ? Resource.CLUSTER_NAME : parts[1]);
+    }
+
+    /** Returns every pattern that matches a resource. */
+    public static Stream<ResourcePattern> patternsOf(ResourceType type, String name) {
+        return Stream.concat(
+                Stream.of(name, ResourcePattern.WILDCARD_RESOURCE)
+                        .map(whole -> new ResourcePattern(type, whole, PatternType.LITERAL)),
+                IntStream.rangeClosed(1, name.length())
+                        .mapToObj(
+                                length -> new ResourcePattern(type, name.substring(0, length), PatternType.PREFIXED)));
     }
 
     /** The ACL that decides in Kafka's authorizer, where a denial wins. */

@@ -53,8 +53,11 @@ final class AclReview {
                         .split(";"))
                 .map(String::strip)
                 .toList();
-        isOpenWithoutAcls = Boolean.parseBoolean(
-                String.valueOf(settings.get(ALLOW_EVERYONE)).strip());
+        isOpenWithoutAcls = isOpenWithoutAcls(settings);
+    }
+
+    static boolean isOpenWithoutAcls(Map<String, ?> settings) {
+        return Boolean.parseBoolean(String.valueOf(settings.get(ALLOW_EVERYONE)).strip());
     }
 
     /** Why the change needs {@code --force}. A node that is not among the connected ones is known by its CLUSTER_ACTION. */

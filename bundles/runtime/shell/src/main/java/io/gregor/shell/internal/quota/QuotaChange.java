@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
-import org.apache.kafka.common.requests.AlterClientQuotasRequest;
+import org.apache.kafka.image.ClientQuotaImage;
 import org.apache.kafka.image.ClientQuotasImage;
 import org.jspecify.annotations.Nullable;
 
@@ -123,9 +123,16 @@ public record QuotaChange(ClientQuotaEntity entity, Map<String, @Nullable Double
         return all;
     }
 
-    AlterClientQuotasRequest.Builder request(boolean isDryRun) {
+    ClientQuotaAlteration alteration() {
         List<ClientQuotaAlteration.Op> all = new ArrayList<>();
         values.forEach((key, value) -> all.add(new ClientQuotaAlteration.Op(key, value)));
-        return new AlterClientQuotasRequest.Builder(List.of(new ClientQuotaAlteration(entity, all)), isDryRun);
+        return new ClientQuotaAlteration(entity, all);
+    }
+
+    /** Returns the quotas that the entity has afterwards. */
+    ClientQuotaImage appliedTo(ClientQuotasImage quotas) {
+        Map<String, Double> next = new HashMap<>(stored(quotas, entity));
+        values.forEach((key, value) -> next.compute(key, (same, before) -> value));
+        return new ClientQuotaImage(next);
     }
 }

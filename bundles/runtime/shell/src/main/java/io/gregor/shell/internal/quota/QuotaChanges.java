@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.quota;
 
 import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.shell.internal.batch.Batch;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
 import io.gregor.shell.internal.change.ClusterEdit;
@@ -10,12 +11,19 @@ import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
+import org.apache.kafka.common.requests.AlterClientQuotasRequest;
 import org.apache.kafka.common.requests.AlterClientQuotasResponse;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.image.ClientQuotaImage;
 import org.apache.kafka.image.ClientQuotasImage;
 import org.apache.kafka.image.MetadataImage;
 import org.osgi.service.component.annotations.Activate;
@@ -41,6 +49,59 @@ public final class QuotaChanges implements EditKind {
 
     public Details unset(Caller caller, ParsedArguments words) {
         return make(caller, new QuotaWords(words)::unsetting, words.has("--dry-run"));
+    }
+
+    /** Begins several runs of {@code quota:set}, or else of {@code quota:unset}. Each must name another entity. */
+    public Batch<?> batch(boolean isSetting) {
+        return new Edits(isSetting, new HashMap<>(brokers.image().clientQuotas().entities()));
+    }
+
+    /** Owned by the thread that runs the command. */
+    private record Edits(boolean isSetting, Map<ClientQuotaEntity, ClientQuotaImage> planned) implements Batch<Edit> {
+        @Override
+        public Edit plan(Caller caller, ParsedArguments words) {
+            requireRights(caller);
+            ClientQuotasImage quotas = new ClientQuotasImage(planned);
+            QuotaChange change = isSetting ? new QuotaWords(words).setting() : new QuotaWords(words).unsetting(quotas);
+            Edit edit = new Edit(change, change.subjects(quotas), change.warnings(quotas));
+            planned.put(change.entity(), change.appliedTo(quotas));
+            return edit;
+        }
+
+        @Override
+        public List<ClusterEdit.Stored> send(BrokerCalls calls, int brokerId, List<Edit> edits, boolean isDryRun) {
+            Map<ClientQuotaEntity, ApiError> errors = alter(calls, brokerId, edits, isDryRun);
+            return edits.stream()
+                    .map(edit ->
+                            Batch.stored(edit, errors.getOrDefault(edit.change().entity(), ApiError.NONE)))
+                    .toList();
+        }
+
+        @Override
+        public String refusal(Edit edit) {
+            return edit.name() + " is not changed";
+        }
+    }
+
+    /** Sends those of the edits that change something, and returns the controller's result for each entity. */
+    private static Map<ClientQuotaEntity, ApiError> alter(
+            BrokerCalls calls, int brokerId, List<Edit> edits, boolean isDryRun) {
+        List<ClientQuotaAlteration> all = edits.stream()
+                .filter(edit -> !edit.subjects().isEmpty())
+                .map(edit -> edit.change().alteration())
+                .toList();
+        Map<ClientQuotaEntity, ApiError> errors = new HashMap<>();
+        if (!all.isEmpty()) {
+            var request = new AlterClientQuotasRequest.Builder(all, isDryRun);
+            for (var result : calls.change(brokerId, request, AlterClientQuotasResponse.class, "quota:list", isDryRun)
+                    .data()
+                    .entries()) {
+                Map<String, String> names = new HashMap<>();
+                result.entity().forEach(part -> names.put(part.entityType(), part.entityName()));
+                errors.put(new ClientQuotaEntity(names), new ApiError(result.errorCode(), result.errorMessage()));
+            }
+        }
+        return errors;
     }
 
     @Override
@@ -76,18 +137,10 @@ public final class QuotaChanges implements EditKind {
     private record Edit(QuotaChange change, Subjects subjects, List<String> warnings) implements ClusterEdit {
         @Override
         public Stored send(BrokerCalls calls, int brokerId, boolean isDryRun) {
-            if (!subjects.isEmpty()) {
-                calls.change(
-                                brokerId,
-                                change.request(isDryRun),
-                                AlterClientQuotasResponse.class,
-                                "quota:list",
-                                isDryRun)
-                        .data()
-                        .entries()
-                        .forEach(result -> BrokerCalls.require(
-                                result.errorCode(), result.errorMessage(), name() + " is not changed"));
-            }
+            alter(calls, brokerId, List.of(this), isDryRun)
+                    .values()
+                    .forEach(error ->
+                            BrokerCalls.require(error.error().code(), error.message(), name() + " is not changed"));
             return new Stored(subjects);
         }
 

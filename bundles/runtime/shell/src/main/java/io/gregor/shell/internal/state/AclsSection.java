@@ -1,5 +1,7 @@
 package io.gregor.shell.internal.state;
 
+import static java.util.Objects.requireNonNull;
+
 import io.gregor.api.shell.StateStep;
 import io.gregor.api.shell.StateValue;
 import io.gregor.shared.security.AclHosts;
@@ -8,6 +10,7 @@ import io.gregor.shell.internal.command.Syntax;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +23,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,8 +43,14 @@ import org.apache.kafka.security.authorizer.AclEntry;
  * @param present empty without an authorizer
  * @param syntax that of {@code acl:add}
  * @param user the principal who applies the file, if ACLs decide what it may do
+ * @param isOpenWithoutAcls whether everyone may use a resource that has no ACL
  */
-record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, Optional<String> user)
+record AclsSection(
+        Optional<Supplier<Set<AclBinding>>> present,
+        Syntax syntax,
+        Optional<String> user,
+        Scope scope,
+        boolean isOpenWithoutAcls)
         implements Section {
     private static final String PRINCIPAL = "principal";
     private static final String OPERATION = "operation";
@@ -60,7 +70,7 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, O
 
     @Override
     public String name() {
-        return "acls";
+        return Scope.ACLS;
     }
 
     @Override
@@ -81,30 +91,44 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, O
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
+    private boolean isInScope(AclBindingFilter acl) {
+        return scope.has(acl.patternFilter().resourceType(), acl.patternFilter().name());
+    }
+
+    private static boolean denies(AclBindingFilter acl) {
+        return acl.entryFilter().permissionType() == AclPermissionType.DENY;
+    }
+
     /** Returns the operations on each resource. */
     private static SortedMap<Who, SortedMap<String, SortedSet<String>>> grouped(Collection<AclBindingFilter> acls) {
         SortedMap<Who, SortedMap<String, SortedSet<String>>> all = new TreeMap<>(Who.ORDER);
         for (AclBindingFilter acl : acls) {
-            AccessControlEntryFilter entry = acl.entryFilter();
-            ResourcePatternFilter on = acl.patternFilter();
-            Who who = new Who(
-                    entry.principal(),
-                    entry.permissionType() == AclPermissionType.DENY,
-                    entry.host(),
-                    on.patternType() == PatternType.PREFIXED);
-            String resource = on.resourceType().name().toLowerCase(Locale.ROOT)
-                    + (on.resourceType() == ResourceType.CLUSTER ? "" : ":" + on.name());
-            all.computeIfAbsent(who, first -> new TreeMap<>())
-                    .computeIfAbsent(resource, first -> new TreeSet<>())
-                    .add(entry.operation().name());
+            all.computeIfAbsent(who(acl), first -> new TreeMap<>())
+                    .computeIfAbsent(resource(acl), first -> new TreeSet<>())
+                    .add(acl.entryFilter().operation().name());
         }
         return all;
+    }
+
+    private static Who who(AclBindingFilter acl) {
+        AccessControlEntryFilter entry = acl.entryFilter();
+        return new Who(
+                entry.principal(),
+                denies(acl),
+                entry.host(),
+                acl.patternFilter().patternType() == PatternType.PREFIXED);
+    }
+
+    private static String resource(AclBindingFilter acl) {
+        ResourcePatternFilter on = acl.patternFilter();
+        return on.resourceType().name().toLowerCase(Locale.ROOT)
+                + (on.resourceType() == ResourceType.CLUSTER ? "" : ":" + on.name());
     }
 
     @Override
     public Object export(Consumer<String> notes) {
         List<Object> entries = new ArrayList<>();
-        grouped(stored())
+        grouped(stored().stream().filter(this::isInScope).toList())
                 .forEach((who, resources) -> resources.forEach((resource, operations) -> {
                     Map<String, Object> entry = new LinkedHashMap<>();
                     entry.put(PRINCIPAL, who.principal());
@@ -127,17 +151,60 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, O
             throw wanted.wrong("the node has no authorizer, so no ACL would apply; set authorizer.class.name");
         }
         Set<AclBindingFilter> stored = stored();
-        Set<AclBindingFilter> named = new HashSet<>();
+        Map<AclBindingFilter, FileValue> named = new HashMap<>();
         for (FileValue entry : wanted.items()) {
-            named.addAll(read(entry, stored));
+            for (AclBindingFilter acl : read(entry, stored)) {
+                FileValue opposite = named.get(opposite(acl));
+                if (opposite != null && !opposite.isInFileOf(entry)) {
+                    throw entry.contradicts(opposite);
+                }
+                named.putIfAbsent(acl, entry);
+            }
         }
-        add("acl:add", named.stream().filter(acl -> !stored.contains(acl)).toList(), wanted, plan);
+        List<AclBindingFilter> added =
+                named.keySet().stream().filter(acl -> !stored.contains(acl)).toList();
+        steps(true, added, this::stageOfAddition, acl -> named.getOrDefault(acl, wanted), plan)
+                .forEach(plan::add);
         if (plan.prunes()) {
-            add(
-                    "acl:remove",
-                    stored.stream().filter(acl -> !named.contains(acl)).toList(),
-                    wanted,
-                    plan);
+            prune(stored, named.keySet(), wanted, plan);
+        }
+    }
+
+    private static AclBindingFilter opposite(AclBindingFilter acl) {
+        AccessControlEntryFilter entry = acl.entryFilter();
+        return new AclBindingFilter(
+                acl.patternFilter(),
+                new AccessControlEntryFilter(
+                        entry.principal(),
+                        entry.host(),
+                        entry.operation(),
+                        denies(acl) ? AclPermissionType.ALLOW : AclPermissionType.DENY));
+    }
+
+    private void prune(Set<AclBindingFilter> stored, Set<AclBindingFilter> named, FileValue origin, Plan plan) {
+        List<AclBindingFilter> removed = stored.stream()
+                .filter(acl -> isInScope(acl) && !named.contains(acl))
+                .toList();
+        Set<AclBindingFilter> staying = new HashSet<>(stored);
+        removed.forEach(staying::remove);
+        Revocations revocations = new Revocations(staying, named, plan.revealing(), isOpenWithoutAcls);
+        Set<String> losing = revocations.losingAll(removed);
+        Function<AclBindingFilter, Stage> stage = acl -> {
+            if (denies(acl)) {
+                return Stage.RULE_REMOVALS;
+            }
+            if (isOfUser(acl)) {
+                return Stage.OWN_RIGHTS;
+            }
+            return revocations.isUrgent(acl) ? Stage.EARLY_REVOCATIONS : Stage.REVOCATIONS;
+        };
+        for (Step step : steps(false, removed, stage, acl -> origin, plan)) {
+            String principal = step.command().arguments().get(0);
+            plan.add(
+                    losing.remove(principal)
+                            ? step.warning(List.of("principal=" + principal + " loses all its rights"
+                                    + (scope.isAll() ? "; a file with a scope leaves the ACLs of others alone" : "")))
+                            : step);
         }
     }
 
@@ -186,59 +253,82 @@ record AclsSection(Optional<Supplier<Set<AclBinding>>> present, Syntax syntax, O
                 .with("--" + HOST, who.host().equals(AclEntry.WILDCARD_HOST) ? List.of() : List.of(who.host()));
     }
 
-    /** Adds the steps for these ACLs. Those that take rights from the applying user come last, so that the others still run. */
-    private void add(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
-        Map<Boolean, List<AclBindingFilter>> byLockOut =
-                acls.stream().collect(Collectors.partitioningBy(acl -> mayLockOut(name.equals("acl:add"), acl)));
-        steps(name, byLockOut.getOrDefault(false, List.of()), origin, plan).forEach(plan::add);
-        steps(name, byLockOut.getOrDefault(true, List.of()), origin, plan).stream()
-                .sorted(Comparator.comparing(step -> step.command().arguments().contains("cluster")))
-                .map(step -> new Step(
-                                Stage.OWN_RIGHTS,
-                                step.command()
-                                        .losing("principal=" + user.orElse("")
-                                                + " applies this file, and may not be allowed to apply the next one"),
-                                origin)
-                        .tentativeIf(true))
-                .forEach(plan::add);
+    /**
+     * A denial is the first to come. One that takes rights from the applying user comes last, and one that keeps everyone from changing
+     * a topic waits for the topics, so that the other steps still run.
+     */
+    private Stage stageOfAddition(AclBindingFilter acl) {
+        if (!denies(acl)) {
+            return Stage.GRANTS;
+        }
+        if (isOfUser(acl)) {
+            return Stage.OWN_RIGHTS;
+        }
+        boolean stopsSteps = acl.entryFilter().principal().equals(AclEntry.WILDCARD_PRINCIPAL_STRING)
+                && !Revocations.ON_RECORDS.contains(acl.entryFilter().operation());
+        return stopsSteps ? Stage.OPENINGS : Stage.DENIALS;
     }
 
-    private boolean mayLockOut(boolean adds, AclBindingFilter acl) {
+    private boolean isOfUser(AclBindingFilter acl) {
         String principal = acl.entryFilter().principal();
         boolean isOfAll = principal.equals(AclEntry.WILDCARD_PRINCIPAL_STRING)
                 && acl.patternFilter().resourceType() == ResourceType.CLUSTER;
-        return user.filter(own -> isOfAll || own.equals(principal)).isPresent()
-                && adds == (acl.entryFilter().permissionType() == AclPermissionType.DENY);
+        return user.filter(own -> isOfAll || own.equals(principal)).isPresent();
     }
 
-    /** A denial is the first to come, and the last to go. */
-    private static List<Step> steps(String name, List<AclBindingFilter> acls, FileValue origin, Plan plan) {
-        boolean adds = name.equals("acl:add");
+    /** Returns the steps that add or remove these ACLs, in their order. The user's rights on the cluster are the last to go. */
+    private List<Step> steps(
+            boolean adds,
+            List<AclBindingFilter> acls,
+            Function<AclBindingFilter, Stage> stageOf,
+            Function<AclBindingFilter, FileValue> originOf,
+            Plan plan) {
         List<Step> steps = new ArrayList<>();
-        grouped(acls).forEach((who, resources) -> {
-            Map<Set<String>, List<String>> byOperations = new LinkedHashMap<>();
-            resources.forEach((resource, operations) -> byOperations
-                    .computeIfAbsent(operations, first -> new ArrayList<>())
-                    .add(resource));
-            Stage added = who.denies() ? Stage.DENIALS : Stage.GRANTS;
-            Stage removed = who.denies() ? Stage.RULE_REMOVALS : Stage.REVOCATIONS;
-            byOperations.forEach((operations, all) -> {
-                for (int from = 0; from < all.size(); from += RESOURCES_OF_A_COMMAND) {
-                    StateStep command = command(
-                                    name,
-                                    who,
-                                    operations,
-                                    all.subList(from, Math.min(all.size(), from + RESOURCES_OF_A_COMMAND)))
-                            .with("--force", plan.forces())
-                            .losing(
-                                    !adds && who.denies()
-                                            ? "principal=" + who.principal() + " is no longer denied that"
-                                            : "");
-                    steps.add(new Step(adds ? added : removed, command, origin)
-                            .tentativeIf(!adds && plan.has(Stage.GRANTS)));
-                }
-            });
-        });
+        acls.stream()
+                .collect(Collectors.groupingBy(stageOf, TreeMap::new, Collectors.toList()))
+                .forEach((stage, own) -> {
+                    Map<List<Object>, FileValue> origins = new HashMap<>();
+                    own.forEach(acl -> origins.putIfAbsent(List.of(who(acl), resource(acl)), originOf.apply(acl)));
+                    grouped(own).forEach((who, resources) -> {
+                        for (StateStep command : commands(adds ? "acl:add" : "acl:remove", who, resources)) {
+                            steps.add(new Step(
+                                            stage,
+                                            command.with("--force", plan.forces())
+                                                    .losing(loss(stage, who)),
+                                            requireNonNull(origins.get(List.of(
+                                                    who, command.arguments().get(2)))))
+                                    .tentativeIf(stage == Stage.OWN_RIGHTS
+                                            || (stage.compareTo(Stage.GRANTS) > 0 && plan.has(Stage.GRANTS))));
+                        }
+                    });
+                });
+        steps.sort(Comparator.comparing(step ->
+                step.stage() == Stage.OWN_RIGHTS && step.command().arguments().contains("cluster")));
         return steps;
+    }
+
+    private String loss(Stage stage, Who who) {
+        return switch (stage) {
+            case OWN_RIGHTS ->
+                "principal=" + user.orElse("") + " applies this file, and may not be allowed to apply the next one";
+            case RULE_REMOVALS -> "principal=" + who.principal() + " is no longer denied that";
+            default -> "";
+        };
+    }
+
+    /** Resources with the same operations share a command. */
+    private static List<StateStep> commands(String name, Who who, Map<String, SortedSet<String>> resources) {
+        Map<Set<String>, List<String>> byOperations = new LinkedHashMap<>();
+        resources.forEach((resource, operations) -> byOperations
+                .computeIfAbsent(operations, first -> new ArrayList<>())
+                .add(resource));
+        List<StateStep> commands = new ArrayList<>();
+        byOperations.forEach((operations, all) -> {
+            for (int from = 0; from < all.size(); from += RESOURCES_OF_A_COMMAND) {
+                commands.add(command(
+                        name, who, operations, all.subList(from, Math.min(all.size(), from + RESOURCES_OF_A_COMMAND))));
+            }
+        });
+        return commands;
     }
 }

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.shared.text.Printable;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.LockOutText;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -62,7 +64,7 @@ final class Application {
         while (!open(plan).isEmpty()) {
             List<Step> open = open(plan);
             List<StepRunner.Checked> checked = Review.of(plan, open, runner).steps();
-            runBatch(checked);
+            runRound(checked);
             if (done.get(done.size() - 1).step().stage() == Stage.OWN_RIGHTS) {
                 // Nothing comes after these, and the user may no longer be allowed to compare.
                 return result(plan);
@@ -113,41 +115,67 @@ final class Application {
         }
     }
 
-    private void runBatch(List<StepRunner.Checked> checked) {
+    private void runRound(List<StepRunner.Checked> checked) {
         Map<List<Object>, Step> open = new LinkedHashMap<>();
         checked.forEach(one -> open.put(one.step().identity(), one.step()));
         Collection<Step> left = open.values();
         requireAccepted(checked, left);
-        for (StepRunner.Checked one : batch(checked)) {
-            Step step = one.step();
-            boolean isStale = left.size() < checked.size() && step.stage().mayLose() && !call.has("--yes");
-            StepRunner.Checked current = isStale ? runner.check(step) : one;
-            requireAccepted(List.of(current), left);
-            if (!report("[" + (done.size() + 1) + "/" + (done.size() + left.size()) + "] " + step.line())) {
-                throw stop(1, "the client has left", left);
-            }
-            hasBegun = true;
-            try {
-                Outcome outcome = runner.run(step, false);
-                outcome.warnings().forEach(line -> report(LockOutText.line(line)));
-                if (runner.isElsewhere(step) && outcome.change() != null) {
-                    changesElsewhere.add(outcome.change() + "@" + step.node());
-                }
-                done.add(new StepRunner.Checked(step, outcome.warnings(), current.losses(), ""));
-            } catch (IllegalArgumentException failed) {
-                throw stop(
-                        1, step.origin().place() + ": " + step.command().command() + ": " + failed.getMessage(), left);
-            }
-            identities.add(step.identity());
-            open.remove(step.identity());
+        for (List<StepRunner.Checked> group : BatchedSteps.groups(round(checked), StepRunner.Checked::step)) {
+            // A trial stands in only until the earlier steps have run.
+            List<Step> steps = group.stream()
+                    .map(one -> one.step().tried(Optional.empty()))
+                    .toList();
+            boolean isStale =
+                    left.size() < checked.size() && steps.get(0).stage().mayLose() && !call.has("--yes");
+            List<StepRunner.Checked> current = isStale ? runner.check(steps) : group;
+            requireAccepted(current, left);
+            runGroup(current, open);
         }
     }
 
+    /** The line of the first step comes before the group runs, and the others with their results. */
+    private void runGroup(List<StepRunner.Checked> group, Map<List<Object>, Step> open) {
+        List<Step> steps = group.stream().map(StepRunner.Checked::step).toList();
+        if (!announce(steps.get(0), open.size())) {
+            throw stop(1, "the client has left", open.values());
+        }
+        hasBegun = true;
+        List<String> failures = new ArrayList<>();
+        runner.run(steps).forEach((place, attempt) -> {
+            Step step = steps.get(place);
+            if (!attempt.refusal().isEmpty()) {
+                failures.add(step.origin().place() + ": " + step.command().command() + ": " + attempt.refusal());
+                return;
+            }
+            if (place > 0) {
+                announce(step, open.size());
+            }
+            Outcome outcome = attempt.outcome();
+            List<String> warnings = Stream.concat(step.warnings().stream(), outcome.warnings().stream())
+                    .toList();
+            warnings.forEach(line -> report(LockOutText.line(line)));
+            if (runner.isElsewhere(step) && outcome.change() != null) {
+                changesElsewhere.add(outcome.change() + "@" + step.node());
+            }
+            done.add(new StepRunner.Checked(step, warnings, group.get(place).losses(), "", ""));
+            identities.add(step.identity());
+            open.remove(step.identity());
+        });
+        if (!failures.isEmpty()) {
+            failures.stream().skip(1).limit(NAMED_STEPS).forEach(line -> report("failed: " + line));
+            throw stop(1, failures.get(0), open.values());
+        }
+    }
+
+    private boolean announce(Step step, int left) {
+        return report("[" + (done.size() + 1) + "/" + (done.size() + left) + "] " + step.line());
+    }
+
     /**
-     * Plugins come alone, and first those that have passed their check, such as a library that the others import. Topics come alone
-     * if a rule waits for one, so that the plugins compare their rules with the topics that then exist.
+     * Plugins come alone, and first those that have passed their check, such as a library that the others import. Topics and what
+     * precedes them come alone if a rule waits for one, so that the plugins compare their rules with the topics that then exist.
      */
-    private static List<StepRunner.Checked> batch(List<StepRunner.Checked> all) {
+    private static List<StepRunner.Checked> round(List<StepRunner.Checked> all) {
         List<StepRunner.Checked> plugins =
                 all.stream().filter(one -> one.step().stage() == Stage.PLUGINS).toList();
         List<StepRunner.Checked> passed =
@@ -155,7 +183,7 @@ final class Application {
         boolean awaitsTopic = all.stream()
                 .anyMatch(one -> one.step().stage() == Stage.RULES && one.step().check() == Step.Check.IMPOSSIBLE);
         List<StepRunner.Checked> topics = all.stream()
-                .filter(one -> awaitsTopic && one.step().stage() == Stage.TOPICS)
+                .filter(one -> awaitsTopic && one.step().stage().compareTo(Stage.TOPICS) <= 0)
                 .toList();
         return Stream.of(passed, plugins, topics, all)
                 .filter(some -> !some.isEmpty())
@@ -191,6 +219,9 @@ final class Application {
         left.stream().limit(NAMED_STEPS).forEach(step -> report("left: " + step.line()));
         if (left.size() > NAMED_STEPS) {
             report("left: " + Printable.andMore(left.size() - NAMED_STEPS));
+        }
+        if (left.stream().anyMatch(step -> step.command().arguments().contains(PluginTopicConfigs.CLOSED))) {
+            report("new topics that have rules refuse reads and writes until a state:apply has set those");
         }
         return new StatusException(
                 status,

@@ -200,7 +200,33 @@ record FileValue(Source source, String key, int line, @Nullable Object content) 
     }
 
     IllegalArgumentException repeats(FileValue earlier) {
-        return wrong("it repeats line=" + earlier.line + "; join the two");
+        return wrong("it repeats " + earlier.placeFrom(this) + "; join the two");
+    }
+
+    IllegalArgumentException contradicts(FileValue other) {
+        return wrong("it contradicts " + other.place() + "; keep one of the two");
+    }
+
+    /** The same place with a list or a map of other values. */
+    FileValue holding(Object values) {
+        return new FileValue(source, key, line, values);
+    }
+
+    /** The number of values, with this one. */
+    int size() {
+        Collection<FileValue> inner = content instanceof List<?>
+                ? items()
+                : content instanceof String ? List.of() : children().values();
+        return 1 + inner.stream().mapToInt(FileValue::size).sum();
+    }
+
+    boolean isInFileOf(FileValue other) {
+        return source.name().equals(other.source.name());
+    }
+
+    /** The line, for a message about another value. It has the file too if that is another one. */
+    String placeFrom(FileValue other) {
+        return isInFileOf(other) ? "line=" + line : place();
     }
 
     @Override

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
  * Knows the keys that the cluster's defaults and single nodes can have, and makes the steps that change them. Immutable.
  *
  * @param isOwned whether a running part of this node, such as a plugin, uses a key
+ * @param isReassigning whether replicas of any partition are moving
  */
-record NodeKeys(CurrentSettings current, Predicate<String> isOwned, Caller caller) {
+record NodeKeys(CurrentSettings current, Predicate<String> isOwned, Caller caller, boolean isReassigning) {
     /** Returns stored values as this user may see them. Only the node's own user sees a secret's reference to a provider. */
     Values values(Map<String, String> stored, UnaryOperator<String> fullKey) {
         return new Values(
@@ -76,6 +77,10 @@ record NodeKeys(CurrentSettings current, Predicate<String> isOwned, Caller calle
                 difference.unset().remove(key);
                 plan.note("key=" + key
                         + " is not pruned, because a plugin that is off may keep it; config:unset deletes it");
+            } else if (plan.kept().stream()
+                    .anyMatch(plugin -> key.startsWith(plugin.substring(plugin.lastIndexOf('.') + 1) + "."))) {
+                difference.unset().remove(key);
+                plan.note("key=" + key + " stays with its plugin, whose rules may need it");
             }
         }
         return difference;

@@ -51,9 +51,11 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
                 notes.accept(unknown(node));
                 all.put(Integer.toString(node), Values.LEAVE);
             } else if (!own.get().isEmpty()) {
-                all.put(
-                        Integer.toString(node),
-                        Map.of(SETTINGS, keys.values(own.get(), key -> key).export()));
+                Map<String, String> settings =
+                        keys.values(own.get(), key -> key).export(keys.isReassigning(), notes);
+                if (!settings.isEmpty()) {
+                    all.put(Integer.toString(node), Map.of(SETTINGS, settings));
+                }
             }
         }
         return all;
@@ -88,14 +90,24 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
 
     private void compare(int node, Map<String, String> own, FileValue wanted, Plan plan) {
         Values.Difference difference = keys.compare(own, wanted, plan);
+        boolean answers = survey.facts(node).isPresent();
+        if (!answers
+                && plan.skips(node)
+                && !(difference.set().isEmpty() && difference.unset().isEmpty())) {
+            plan.cannotApply(
+                    wanted,
+                    "node=" + node
+                            + " is skipped, and only it can change its settings; apply the file again when it is back");
+            return;
+        }
         boolean waits = plan.has(Stage.LISTENERS)
                 || NodeKeys.waitForPlugin(difference.set().keySet(), plan);
         boolean isHere = node == keys.current().fixed().nodeId();
         // A listener of a node goes before the cluster's is pruned, and after the cluster has taken it over.
-        NodeKeys.addSteps(
-                difference, plan, command -> new Step(Stage.NODES, weakening(node, reopening(command, own)), wanted)
-                        .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
-                        .tentativeIf(waits || plan.steps().stream().anyMatch(earlier -> earlier.node() == node)));
+        NodeKeys.addSteps(difference, plan, command -> new Step(
+                        Stage.NODES, weakening(node, reopening(command, own)), wanted)
+                .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
+                .tentativeIf(answers && (waits || plan.steps().stream().anyMatch(earlier -> earlier.node() == node))));
     }
 
     /** A listener that a node stores may replace one of its file, or take that one's port. */

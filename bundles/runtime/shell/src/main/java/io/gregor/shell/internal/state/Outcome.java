@@ -46,7 +46,7 @@ record Outcome(List<String> warnings, List<String> losses, @Nullable Long change
     }
 
     /** A plugin's command has its warnings in a table. */
-    private static Outcome of(Details details) {
+    static Outcome of(Details details) {
         Map<?, ?> values = (Map<?, ?>) details.data();
         return new Outcome(
                 values.get("warnings") instanceof Table table

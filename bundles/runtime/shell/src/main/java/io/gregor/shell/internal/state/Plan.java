@@ -3,12 +3,15 @@ package io.gregor.shell.internal.state;
 import io.gregor.api.shell.StateStep;
 import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.ParsedArguments;
+import io.gregor.shell.internal.rollout.TrialTerms;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -21,7 +24,9 @@ final class Plan {
     private final Set<String> notes = new LinkedHashSet<>();
     private final Set<String> arriving = new TreeSet<>();
     private final Set<String> leaving = new TreeSet<>();
-    private final Set<String> needed = new TreeSet<>();
+    private final Map<String, List<String>> needed = new TreeMap<>();
+    private final Set<String> kept = new TreeSet<>();
+    private final NavigableSet<String> revealing = new TreeSet<>();
 
     /** @param options those of {@code state:diff} or {@code state:apply} */
     Plan(ParsedArguments options, boolean isReassigning) {
@@ -40,6 +45,10 @@ final class Plan {
 
     boolean forces() {
         return options.has("--force");
+    }
+
+    boolean skips(int node) {
+        return TrialTerms.skipped(options).contains(node);
     }
 
     /** Returns a command with the user's values of options such as {@code --skip}. */
@@ -93,8 +102,18 @@ final class Plan {
         return leaving;
     }
 
-    /** The symbolic names of the plugins whose rules stay on a topic. A refusal to remove one is therefore final. */
-    Set<String> needed() {
+    /** By symbolic name, the plugins whose rules stay on a topic, with those of the topics that the user may see. */
+    Map<String, List<String>> needed() {
         return needed;
+    }
+
+    /** The symbolic names of the plugins that the file lacks, and that stay because they are {@link #needed}. */
+    Set<String> kept() {
+        return kept;
+    }
+
+    /** The topics that may show more than before, because they are new or their rules change. */
+    NavigableSet<String> revealing() {
+        return revealing;
     }
 }

@@ -7,14 +7,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Compares the libraries and the {@code .cfg} files that the plugins of a file name. Immutable.
  *
- * @param file the path of the user's file on this node, from which those of plugins begin
+ * @param onNode gives the path on this node of one of the user's files, from which those of its plugins begin
  * @param isOnNode whether the user works on this node's machine. If not, the paths mean nothing here, and no file is read
  */
-record PluginCompanions(Survey survey, Plugins plugins, Path file, boolean isOnNode) {
+record PluginCompanions(Survey survey, Plugins plugins, UnaryOperator<String> onNode, boolean isOnNode) {
     static final String LIBRARIES = "libraries";
     static final String CFG = "cfg";
 
@@ -25,15 +26,17 @@ record PluginCompanions(Survey survey, Plugins plugins, Path file, boolean isOnN
     record Library(String name, String digest, String path, FileValue origin) {}
 
     /** Returns the path for a command. */
-    String path(String typed) {
-        Path path = file.resolveSibling(typed).normalize();
+    String path(FileValue typed) {
+        Path path = Path.of(onNode.apply(typed.source().name()))
+                .resolveSibling(typed.text())
+                .normalize();
         return path.isAbsolute() ? path.toString() : "./" + path;
     }
 
     List<Library> libraries(FileValue plugin) {
         return values(plugin.child(LIBRARIES)).stream()
-                .map(typed -> new Library(
-                        sent(typed, typed.text() + NAME_OF), sent(typed, typed.text()), path(typed.text()), typed))
+                .map(typed ->
+                        new Library(sent(typed, typed.text() + NAME_OF), sent(typed, typed.text()), path(typed), typed))
                 .toList();
     }
 
@@ -51,15 +54,14 @@ record PluginCompanions(Survey survey, Plugins plugins, Path file, boolean isOnN
                 Library first = all.computeIfAbsent(one.name(), name -> one);
                 if (!first.digest().equals(one.digest())) {
                     throw one.origin()
-                            .wrong("line=" + first.origin().line() + " has another version of library=" + one.name()
-                                    + "; name the same one in both");
+                            .wrong(first.origin().placeFrom(one.origin()) + " has another version of library="
+                                    + one.name() + "; name the same one in both");
                 }
             }
             for (FileValue cfg : values(plugin.child(CFG))) {
                 FileValue first = cfgs.computeIfAbsent(cfgName(cfg), name -> cfg);
-                if (!path(first.text()).equals(path(cfg.text()))) {
-                    throw cfg.wrong(
-                            "line=" + first.line() + " has another file of this name; name the same one in both");
+                if (!path(first).equals(path(cfg))) {
+                    throw cfg.wrong(first.placeFrom(cfg) + " has another file of this name; name the same one in both");
                 }
             }
         }
@@ -70,7 +72,7 @@ record PluginCompanions(Survey survey, Plugins plugins, Path file, boolean isOnN
     List<String> changedCfgs(FileValue plugin, Plan plan) {
         return values(plugin.child(CFG)).stream()
                 .filter(typed -> differs(typed, plan))
-                .map(typed -> path(typed.text()))
+                .map(typed -> path(typed))
                 .toList();
     }
 
@@ -82,7 +84,7 @@ record PluginCompanions(Survey survey, Plugins plugins, Path file, boolean isOnN
                     typed.place() + " key=cfg: the values of " + name + " are secret, and are not compared over HTTP");
             return !survey.hasAsRecorded(name);
         }
-        Path path = Path.of(path(typed.text()));
+        Path path = Path.of(path(typed));
         if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw typed.wrong("the node cannot read file=" + path);
         }

@@ -1,8 +1,8 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
-import io.gregor.api.shell.StateValue;
 import io.gregor.shared.properties.DeployFolder;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.shipped.ShippedPlugin;
 import io.gregor.shell.internal.state.PluginCompanions.Library;
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanio
     private static final String FILE = "file";
     private static final String DIGEST = "digest";
     private static final List<String> KEYS = List.of(FILE, DIGEST, PluginCompanions.LIBRARIES, PluginCompanions.CFG);
+    private static final int NAMED_TOPICS = 5;
     private static final String SHA_256 = "sha256:";
 
     /** The digest of a plugin that follows the release. */
@@ -90,17 +91,32 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanio
         }
         for (String name : survey.pluginNames()) {
             if (plan.prunes() && !wanted.containsKey(name) && !libraries.containsKey(name)) {
+                if (plan.needed().containsKey(name)) {
+                    keep(name, plan);
+                    continue;
+                }
                 StateStep command = shipped(name)
                         .filter(one -> survey.usualDigest(name).equals(OF_RELEASE))
                         .map(one -> StateStep.of("plugin:disable", one.name()))
                         .orElse(StateStep.of("plugin:remove", name))
                         .with("--cluster", true)
                         .losing("whatever plugin=" + name + " guards is no longer guarded by it");
-                plan.add(new Step(Stage.PLUGIN_REMOVALS, plan.passing(command, "--skip"), typed)
-                        .tentativeIf(!plan.needed().contains(name)));
+                plan.add(new Step(Stage.PLUGIN_REMOVALS, plan.passing(command, "--skip"), typed).tentativeIf(true));
                 plan.leaving().add(name);
             }
         }
+    }
+
+    /** Without its plugin, a topic with rules would not be served. */
+    private void keep(String name, Plan plan) {
+        List<String> topics = plan.needed().getOrDefault(name, List.of());
+        plan.kept().add(name);
+        plan.note(
+                "plugin=" + shipped(name).map(ShippedPlugin::name).orElse(name) + " stays, because "
+                        + (topics.isEmpty()
+                                ? "topics that this user may not see"
+                                : "topics=" + Printable.firstOf(topics, NAMED_TOPICS, ","))
+                        + " are not in the file and keep their rules, such as masks; name a topic to prune its rules, or use topic:delete");
     }
 
     /** Whether another plugin of the file may be a library that this one imports. A source file exports nothing. */
@@ -147,7 +163,7 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanio
             Optional<String> source = asLibrary
                     .map(Library::path)
                     .or(() -> ofRelease.map(one -> one.jar().toString()))
-                    .or(() -> wanted.get(FILE).map(path -> requireNamed(name, path)))
+                    .or(() -> wanted.get(FILE).map(path -> requireNamed(name, wanted.child(FILE))))
                     .or(() -> Optional.of(name).filter(live -> survey.isHere(name, digest)))
                     .or(() -> companions.plugins().replaced(name, digest).join().map(Path::toString));
             if (source.isEmpty()) {
@@ -166,7 +182,7 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanio
     private String digestOfLibrary(Library library, FileValue wanted) {
         if (hasVersion(wanted) && !digest(library.name(), wanted).equals(library.digest())) {
             throw wanted.wrong(
-                    "line=" + library.origin().line() + " has another version of it as a library; remove this entry");
+                    library.origin().placeFrom(wanted) + " has another version of it as a library; remove this entry");
         }
         return library.digest();
     }
@@ -195,8 +211,8 @@ record PluginsSection(Survey survey, List<ShippedPlugin> shipped, PluginCompanio
     }
 
     /** Returns the path for the command. A source file's name is that of its plugin. */
-    private String requireNamed(String name, StateValue typed) {
-        Path path = Path.of(companions.path(typed.text()));
+    private String requireNamed(String name, FileValue typed) {
+        Path path = Path.of(companions.path(typed));
         if (typed.text().endsWith(".java") && !DeployFolder.className(path).equals(name)) {
             throw typed.wrong("it holds plugin=" + DeployFolder.className(path) + "; use that name as its key");
         }

@@ -91,14 +91,17 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
     @Override
     public void compare(FileValue wanted, Plan plan) {
         Map<Map<String, Object>, Map<String, Double>> stored = stored();
-        Map<Map<String, Object>, FileValue> named = new HashMap<>();
+        Map<Map<String, Object>, FileValue> named = new LinkedHashMap<>();
         noteUnnamable(plan::note);
         for (FileValue entry : wanted.items()) {
-            Map<String, Object> entity = entity(entry);
-            FileValue earlier = named.put(entity, entry);
-            if (earlier != null) {
-                throw entry.repeats(earlier);
-            }
+            named.merge(entity(entry), entry, (earlier, same) -> {
+                if (earlier.isInFileOf(entry)) {
+                    throw entry.repeats(earlier);
+                }
+                return StateFiles.joinValues(earlier, entry);
+            });
+        }
+        named.forEach((entity, entry) -> {
             Map<String, Double> present = stored.getOrDefault(entity, Map.of());
             add(
                     "quota:set",
@@ -110,7 +113,7 @@ record QuotasSection(ClientQuotasImage quotas) implements Section {
                                     .filter(value -> !isEqual(value.text(), present.get(key)))
                                     .isPresent())
                             .map(key -> key + "=" + entry.child(key).text()));
-        }
+        });
         if (plan.prunes()) {
             stored.forEach((entity, values) -> add(
                     "quota:unset",

@@ -17,18 +17,21 @@ record Review(Plan plan, List<StepRunner.Checked> steps) {
 
     private static final long PROGRESS_MS = 2_000;
 
+    /** The status of a file with a mistake, whether the shell finds that or the cluster. */
+    private static final int FAULTY = 1;
+
     /** Makes the dry runs of these steps. If they take long, it prints how far it is. */
     static Review of(Plan plan, List<Step> steps, StepRunner runner) {
         List<StepRunner.Checked> checked = new ArrayList<>();
         long shownMs = Time.SYSTEM.milliseconds();
-        for (Step step : steps) {
+        for (List<Step> group : BatchedSteps.groups(steps, step -> step)) {
             if (Time.SYSTEM.milliseconds() - shownMs >= PROGRESS_MS) {
                 shownMs = Time.SYSTEM.milliseconds();
                 if (!runner.call().progress("# checking command " + (checked.size() + 1) + " of " + steps.size())) {
                     throw new IllegalArgumentException("the client has left");
                 }
             }
-            checked.add(runner.check(step));
+            checked.addAll(runner.check(group));
         }
         return new Review(plan, protectingFirst(checked));
     }
@@ -69,6 +72,22 @@ record Review(Plan plan, List<StepRunner.Checked> steps) {
         List<String> lines = new ArrayList<>();
         steps.forEach(one -> lines.addAll(lines(one)));
         boolean differs = !steps.isEmpty() || !plan.obstacles().isEmpty();
+        List<String> lacking = steps.stream()
+                .map(StepRunner.Checked::lacking)
+                .filter(right -> !right.isEmpty())
+                .toList();
+        if (!lacking.isEmpty()) {
+            plan.note("this user may not run commands=" + lacking.size() + " of these; the first needs "
+                    + lacking.get(0));
+        }
+        long refused = steps.stream().filter(StepRunner.Checked::isRefused).count();
+        if (refused > 0) {
+            return result(
+                            lines,
+                            "# commands=" + steps.size() + " refused=" + refused + ", so the file cannot be applied",
+                            true)
+                    .withStatus(FAULTY);
+        }
         return result(lines, differs ? "# commands=" + steps.size() : "# the cluster is as the file says", differs);
     }
 

@@ -41,7 +41,7 @@ record SettingsSection(NodeKeys keys, PluginParts plugins, boolean needsMinIsr) 
         if (needsMinIsr) {
             stored.remove(MIN_ISR, minIsrOfFile());
         }
-        return keys.values(stored, key -> key).export();
+        return keys.values(stored, key -> key).export(keys.isReassigning(), notes);
     }
 
     @Override

@@ -6,15 +6,21 @@ import java.util.EnumSet;
 enum Stage {
     /** The file is compared again after these, because a plugin may bring a section. */
     PLUGINS,
+    DENIALS,
+    /** The ACLs that would let a principal see a new topic, or what a rule uncovers, although the file does not. */
+    EARLY_REVOCATIONS,
+    /** One that has rules is closed until {@link #OPENINGS}. */
+    NEW_TOPICS,
     /** A topic gets its own retention before the cluster's default is lowered. */
     TOPICS,
     SETTINGS,
     RULES,
-    DENIALS,
+    OPENINGS,
     GRANTS,
+    /** They follow the grants, so that a client whose ACL is replaced is not refused in between. */
+    REVOCATIONS,
     LISTENERS,
     NODES,
-    REVOCATIONS,
     RULE_REMOVALS,
     REMOVALS,
     /** A low default quota also throttles the shell. */

@@ -7,21 +7,19 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Need;
 import io.gregor.shared.shell.JsonNames;
-import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.Command;
 import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
-import io.gregor.shell.internal.command.UsageException;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.rollout.RolloutCommands;
 import io.gregor.shell.internal.rollout.TrialTerms;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -33,22 +31,24 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /** Commands that keep the cluster's live state in a file. Shared: any thread. */
 @Component
 public final class StateCommands implements CommandSet {
-    private static final String FILES = "--files";
-    private static final String FILE = "FILE: in YAML or JSON, on the machine of gregor shell";
+    private static final String FILES = StateFiles.NAMED_FILES;
+    private static final String FILE =
+            "FILE...: in YAML or JSON, on the machine of gregor shell; a folder stands for the files in it";
     private static final String PRUNE =
             "[--prune]: also removes what is missing from a section that the file has; never a topic";
     private static final String FORCE = "[--force]: passed on to acl:add and acl:remove";
     private static final String SKIP =
             "[--skip NODE]...: leaves a broker that is down out of the changes of listeners and plugins";
     private static final String FOR = "[--for TIME]: passed on to plugin:rollout, like the next two; default 30s";
-    private static final String CONTENT = "[--content JSON]: what the file says; gregor shell adds this option";
+    private static final String CONTENT = "[--content JSON]...: what each file says; gregor shell adds this option";
     private static final String NAMED_FILES =
-            "[--files JSON]: by their paths, the schemas and the digests of the plugins and libraries that it names; gregor shell adds this too";
+            "[--files JSON]...: by their paths, the schemas and the digests of the plugins and libraries that each names; gregor shell adds this too";
     private static final String PAGE = "See docs/operate/state.md.";
     private static final long TURN_LIMIT_MS = 60_000;
     private static final int LONGEST_NAME = 100;
 
     private final StateReader reader;
+    private final BatchedSteps batches;
     private final StateCalls nodes;
     private final ChangeSubmitter settings;
     private final int nodeId;
@@ -60,10 +60,12 @@ public final class StateCommands implements CommandSet {
     @Activate
     public StateCommands(
             @Reference StateReader reader,
+            @Reference BatchedSteps batches,
             @Reference StateCalls nodes,
             @Reference ChangeSubmitter settings,
             @Reference NodeConfig node) {
         this.reader = reader;
+        this.batches = batches;
         this.nodes = nodes;
         this.settings = settings;
         this.nodeId = node.nodeId();
@@ -72,15 +74,18 @@ public final class StateCommands implements CommandSet {
     @Command(
             name = "state:export",
             help = "prints all that was changed live in the cluster, as a file for state:apply",
+            arguments = "[--prefix PREFIX]...: only the topics and ACLs with this prefix, as a file with that scope",
             example = "state:export",
             details =
                     "`gregor shell` prints it as YAML. Plugins add sections of their own. A user of the console gets what he may describe.\n"
                             + PAGE,
             readOnly = true,
-            console = Need.LOGIN)
+            console = Need.LOGIN,
+            httpOptions = "--prefix")
     @JsonNames("settings listeners nodes plugins topics acls quotas")
     public Details export(Invocation call) {
-        return reader.read(call.caller(), "").export();
+        Scope scope = Scope.ofOption(call.values("--prefix"));
+        return reader.read(call.caller(), section -> scope).export(scope);
     }
 
     @Command(
@@ -99,14 +104,14 @@ public final class StateCommands implements CommandSet {
             },
             example = "state:diff cluster.yaml",
             details =
-                    "It changes nothing. Its exit status is 4 if the cluster differs from the file. In the console, each command needs\nthe rights of its own route. "
+                    "It changes nothing. Its exit status is 4 if the cluster differs from the file, and 1 if it refuses the file. In the\nconsole, it needs only the rights to describe what the file names. "
                             + PAGE,
             console = Need.LOGIN,
             httpOptions = {"--prune", "--force", "--skip", CommandSpec.CONTENT, FILES})
     @JsonNames(Review.JSON)
     public Details diff(Invocation call) {
         Plan plan = planner(call).get();
-        return Review.of(plan, plan.steps(), runner(call)).difference();
+        return Review.of(plan, plan.steps(), runner(call, true)).difference();
     }
 
     @Command(
@@ -132,7 +137,7 @@ public final class StateCommands implements CommandSet {
             httpOptions = {"--prune", "--yes", "--force", "--skip", CommandSpec.CONTENT, FILES})
     @JsonNames(Review.JSON)
     public Details apply(Invocation call) {
-        Application application = new Application(planner(call), runner(call), Time.SYSTEM);
+        Application application = new Application(planner(call), runner(call, false), Time.SYSTEM);
         awaitTurn(call);
         try {
             return recorded(call, application);
@@ -141,22 +146,14 @@ public final class StateCommands implements CommandSet {
         }
     }
 
-    private StepRunner runner(Invocation call) {
-        return new StepRunner(call, reader::command, nodes, nodeId);
+    private StepRunner runner(Invocation call, boolean onlyCompares) {
+        return new StepRunner(call, reader::command, batches, nodes, nodeId, onlyCompares);
     }
 
-    /** Parses the file, and returns what compares it with the cluster as it is at each call. */
+    /** Parses the files, and returns what compares them with the cluster as it is at each call. */
     private Supplier<Plan> planner(Invocation call) {
-        String name = call.word(0);
-        String content = call.value(CommandSpec.CONTENT)
-                .orElseThrow(() -> new UsageException("file=" + Printable.of(name)
-                        + " is read by gregor shell; give this command a line of its own, without variables"));
-        Map<String, String> files = new HashMap<>();
-        FileValue.parse(new FileValue.Source(name, Map.of()), call.value(FILES).orElse("{}"))
-                .children()
-                .forEach((path, text) -> files.put(path, text.text()));
-        FileValue file = FileValue.parse(new FileValue.Source(name, files), content);
-        return () -> reader.read(call.caller(), name).compare(file, call);
+        StateFiles files = StateFiles.of(call);
+        return () -> reader.read(call.caller(), files::scope).compare(files, call);
     }
 
     /** The pauses are random, so that two nodes which have tried at the same moment do not meet again. */
@@ -179,6 +176,13 @@ public final class StateCommands implements CommandSet {
         }
     }
 
+    /** The names of the files, without their folders. */
+    private static String names(Invocation call) {
+        return call.from(0).stream()
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                .collect(Collectors.joining(","));
+    }
+
     /** Runs it, and adds the entry under which the journal folds its steps. */
     private Details recorded(Invocation call, Application application) {
         Journal open = LateServices.require(journal, "the journal is not open yet");
@@ -194,7 +198,7 @@ public final class StateCommands implements CommandSet {
             return result;
         } finally {
             if (application.hasBegun()) {
-                String name = call.word(0).substring(call.word(0).lastIndexOf('/') + 1);
+                String name = names(call);
                 open.add(
                         call.caller().user(),
                         call.caller().source(),

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.state;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.plugin.Updates;
+import io.gregor.shell.internal.acl.AclChanges;
 import io.gregor.shell.internal.acl.ActiveAcls;
 import io.gregor.shell.internal.brokers.ClusterAccess;
 import io.gregor.shell.internal.command.Caller;
@@ -14,10 +15,10 @@ import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.config.CurrentSettings;
 import io.gregor.shell.internal.shipped.ShippedPlugin;
 import io.gregor.shell.internal.topic.TopicConfigs;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -59,13 +60,17 @@ public final class StateReader {
         this.nodes = nodes;
     }
 
-    /** @param file the user's file, from which the paths of plugins begin */
-    LiveState read(Caller caller, String file) {
+    /** @param scopes gives the part of a section that is exported or compared */
+    LiveState read(Caller caller, Function<String, Scope> scopes) {
         cluster.image(); // refuses a node without a broker
         Survey survey = nodes.survey();
         MetadataImage image = cluster.image();
         CurrentSettings current = settings.current();
-        NodeKeys keys = new NodeKeys(current, key -> parts.stream().anyMatch(part -> part.owns(key)), caller);
+        NodeKeys keys = new NodeKeys(
+                current,
+                key -> parts.stream().anyMatch(part -> part.owns(key)),
+                caller,
+                LiveState.isReassigning(image.topics()));
         List<ShippedPlugin> shipped =
                 ShippedPlugin.in(LateServices.require(updates, "the distribution is not known yet")
                         .status()
@@ -76,6 +81,8 @@ public final class StateReader {
                 cluster.with(calls -> new TopicConfigs(calls, current.fixed().nodeId()).publicKeysOfPlugins());
         boolean hasAuthorizer =
                 authorizations.stream().anyMatch(role -> role.authorizer().isPresent());
+        boolean isOpenWithoutAcls =
+                AclChanges.isOpenWithoutAcls(current.fixed().values().originals());
         Supplier<Set<AclBinding>> acls = () -> ActiveAcls.of(authorizations).matching(AclBindingFilter.ANY);
         return new LiveState(
                 caller,
@@ -86,10 +93,10 @@ public final class StateReader {
                         new PluginsSection(
                                 survey,
                                 shipped,
-                                new PluginCompanions(
-                                        survey, nodes.plugins(), Path.of(caller.resolve(file)), caller.isOwnUser())),
+                                new PluginCompanions(survey, nodes.plugins(), caller::resolve, caller.isOwnUser())),
                         new TopicsSection(
                                 image,
+                                scopes.apply(Scope.TOPICS),
                                 keys,
                                 plugins,
                                 publicKeys,
@@ -98,7 +105,9 @@ public final class StateReader {
                                 Optional.of(acls).filter(present -> hasAuthorizer),
                                 Syntax.of(command("acl:add").orElseThrow().spec()),
                                 caller.context()
-                                        .map(context -> context.principal().toString())),
+                                        .map(context -> context.principal().toString()),
+                                scopes.apply(Scope.ACLS),
+                                isOpenWithoutAcls),
                         new QuotasSection(image.clientQuotas())),
                 plugins,
                 image.topics());

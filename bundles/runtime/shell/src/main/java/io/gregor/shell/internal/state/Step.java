@@ -6,6 +6,7 @@ import io.gregor.shared.text.Printable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param secrets those of its words that are not shown, each of the form {@code KEY=VALUE}
  * @param origin what the file says about its subject
  * @param trial a command that must pass its dry run now, where that of the step itself has to wait for an earlier step
+ * @param warnings what only the whole plan shows, and the dry run of the command does not
  */
 record Step(
         Stage stage,
@@ -24,10 +26,12 @@ record Step(
         Check check,
         int node,
         Set<String> secrets,
-        Optional<StateStep> trial) {
+        Optional<StateStep> trial,
+        List<String> warnings) {
     static final int HERE = -1;
 
     private static final int LONGEST_WORD = 200;
+    private static final Pattern PLAIN = Pattern.compile("[\\w.:=/@,+-]+");
 
     /** What a dry run before the first change is worth. */
     enum Check {
@@ -40,7 +44,7 @@ record Step(
     }
 
     Step(Stage stage, StateStep command, FileValue origin) {
-        this(stage, command, origin, Check.DECISIVE, HERE, Set.of(), Optional.empty());
+        this(stage, command, origin, Check.DECISIVE, HERE, Set.of(), Optional.empty(), List.of());
     }
 
     Step tentativeIf(boolean dependsOnEarlierStep) {
@@ -52,19 +56,23 @@ record Step(
     }
 
     Step with(Check next) {
-        return new Step(stage, command, origin, next, node, secrets, trial);
+        return new Step(stage, command, origin, next, node, secrets, trial, warnings);
     }
 
     Step on(int nodeId) {
-        return new Step(stage, command, origin, check, nodeId, secrets, trial);
+        return new Step(stage, command, origin, check, nodeId, secrets, trial, warnings);
     }
 
     Step hiding(Set<String> words) {
-        return new Step(stage, command, origin, check, node, words, trial);
+        return new Step(stage, command, origin, check, node, words, trial, warnings);
     }
 
     Step tried(Optional<StateStep> substitute) {
-        return new Step(stage, command, origin, check, node, secrets, substitute);
+        return new Step(stage, command, origin, check, node, secrets, substitute, warnings);
+    }
+
+    Step warning(List<String> lines) {
+        return new Step(stage, command, origin, check, node, secrets, trial, lines);
     }
 
     /** What is equal for two steps that do the same. */
@@ -86,7 +94,7 @@ record Step(
         return Stream.concat(Stream.of(command.command()), command.words().stream())
                 .map(word -> secrets.contains(word) ? word.split("=", 2)[0] + "=" + SecretKeys.HIDDEN : word)
                 .map(word -> word.length() > longestWord ? word.substring(0, longestWord) + "..." : word)
-                .map(word -> word.matches("[\\w.:=/@,+-]+") ? word : "'" + word.replace("'", "'\\''") + "'")
+                .map(word -> PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'")
                 .collect(Collectors.joining(" "));
     }
 }

@@ -1,11 +1,11 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
-import io.gregor.internal.shell.Commands;
+import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.topics.StateTopics;
-import io.gregor.shell.internal.output.StatusException;
+import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicUse;
 import io.gregor.shell.internal.topic.Topics;
@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.TopicConfig;
@@ -33,6 +34,7 @@ final class TopicsSection implements Section {
     private static final String SETTINGS = "settings";
     private static final List<String> OWN = List.of(PARTITIONS, REPLICAS, SETTINGS);
     private static final int NAMED_TOPICS = 5;
+    private static final Pattern NUMBER = Pattern.compile("0*[1-9]\\d{0,8}");
 
     /** What a contract sets on its dead-letter topic, so that it takes every letter and keeps it as safe as a record. */
     private static final Set<String> GIVEN_BY_CONTRACT = Set.of(
@@ -43,6 +45,7 @@ final class TopicsSection implements Section {
             TopicConfig.RETENTION_MS_CONFIG);
 
     private final MetadataImage image;
+    private final Scope scope;
     private final NodeKeys keys;
     private final PluginParts plugins;
     private final List<PluginParts.Part> parts;
@@ -57,8 +60,14 @@ final class TopicsSection implements Section {
      * @param canMoveReplicas whether the command {@code topic:replicas} exists
      */
     TopicsSection(
-            MetadataImage image, NodeKeys keys, PluginParts plugins, Set<String> publicKeys, boolean canMoveReplicas) {
+            MetadataImage image,
+            Scope scope,
+            NodeKeys keys,
+            PluginParts plugins,
+            Set<String> publicKeys,
+            boolean canMoveReplicas) {
         this.image = image;
+        this.scope = scope;
         this.keys = keys;
         this.plugins = plugins;
         this.parts = plugins.sections(true, OWN);
@@ -68,7 +77,7 @@ final class TopicsSection implements Section {
 
     @Override
     public String name() {
-        return "topics";
+        return Scope.TOPICS;
     }
 
     @Override
@@ -80,18 +89,28 @@ final class TopicsSection implements Section {
         return Topic.isInternal(topic) || StateTopics.isState(topic);
     }
 
-    private boolean sees(String topic) {
-        return keys.caller().may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)
-                && keys.caller().may(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic);
+    /** Whether a user may have a topic in a file. */
+    static boolean sees(Caller caller, String topic) {
+        return caller.may(AclOperation.DESCRIBE, ResourceType.TOPIC, topic)
+                && caller.may(AclOperation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic);
     }
 
+    /** Those of the scope that the user may see. */
     private Stream<TopicImage> topics() {
-        return image.topics().topicsByName().values().stream().filter(topic -> !isInternal(topic.name()));
+        return image.topics().topicsByName().values().stream()
+                .filter(topic ->
+                        !isInternal(topic.name()) && scope.has(topic.name()) && sees(keys.caller(), topic.name()));
+    }
+
+    private boolean isClosed(String topic) {
+        return PluginTopicConfigs.of(image, topic).containsKey(PluginTopicConfigs.CLOSED);
     }
 
     private Values settings(String topic) {
+        Map<String, String> stored = TopicChange.stored(image, topic);
+        stored.remove(PluginTopicConfigs.CLOSED);
         return new Values(
-                plugins.withoutOwn(topic, TopicChange.stored(image, topic)),
+                plugins.withoutOwn(topic, stored),
                 (key, value) -> !PluginTopicConfigs.isOfPlugin(key) || publicKeys.contains(key),
                 keys.current()::ofTopics,
                 key -> key);
@@ -100,11 +119,17 @@ final class TopicsSection implements Section {
     @Override
     public Object export(Consumer<String> notes) {
         Map<String, Object> all = new TreeMap<>();
-        topics().filter(topic -> sees(topic.name())).forEach(topic -> {
+        topics().forEach(topic -> {
+            if (isClosed(topic.name())) {
+                // A file that names it without its rules would open it.
+                notes.accept("topic=" + topic.name()
+                        + " is left out, because it is closed until state:apply has set its rules");
+                return;
+            }
             Map<String, Object> one = new LinkedHashMap<>();
             one.put(PARTITIONS, Integer.toString(topic.partitions().size()));
-            one.put(REPLICAS, Integer.toString(Topics.replicationFactor(topic)));
-            one.put(SETTINGS, settings(topic.name()).export());
+            one.put(REPLICAS, Integer.toString(Topics.finalReplicationFactor(topic)));
+            one.put(SETTINGS, settings(topic.name()).export(keys.isReassigning(), notes));
             parts.forEach(part -> one.put(part.name(), part.export(topic.name())));
             one.values().removeIf(Map.of()::equals);
             all.put(topic.name(), one);
@@ -118,12 +143,6 @@ final class TopicsSection implements Section {
     @Override
     public void compare(FileValue wanted, Plan plan) {
         if (plan.prunes()) {
-            if (!topics().allMatch(topic -> sees(topic.name()))) {
-                throw new StatusException(
-                        Commands.DENIED,
-                        "not allowed to principal=" + keys.caller().user()
-                                + ": --prune needs DESCRIBE and DESCRIBE_CONFIGS on all topics");
-            }
             List<String> others = topics().map(TopicImage::name)
                     .filter(name -> !wanted.children().containsKey(name))
                     .sorted()
@@ -150,41 +169,61 @@ final class TopicsSection implements Section {
         TopicImage present = image.topics().getTopic(name);
         boolean isNew = present == null;
         Values.Difference difference = difference(name, wanted.child(SETTINGS), plan);
-        boolean waits =
-                plan.has(Stage.PLUGINS) && difference.set().keySet().stream().anyMatch(PluginTopicConfigs::isOfPlugin);
+        boolean setsKeyOfPlugin = difference.set().keySet().stream().anyMatch(PluginTopicConfigs::isOfPlugin);
+        boolean waits = plan.has(Stage.PLUGINS) && setsKeyOfPlugin;
         // The route of topic:create takes no settings.
         boolean isSetAtOnce = isNew && keys.caller().isOwnUser();
+        // A rule may need the one before it, as a mask needs the contract's schema.
+        AtomicBoolean hasRule = new AtomicBoolean();
+        parts.forEach(part -> part.compare(name, wanted, plan, step -> step.tentativeIf(hasRule.getAndSet(true))
+                .onNewSubjectIf(isNew)));
+        // A broker that ignores guards would serve it all the same, and no rule can guard it then.
+        boolean closes = isNew
+                && (hasRule.get() || (setsKeyOfPlugin && !isSetAtOnce))
+                && GregorNodes.brokersWithoutGuards(image.cluster()).isEmpty();
         if (present == null) {
-            StateStep create = StateStep.of("topic:create", name)
-                    .with(
-                            "--" + PARTITIONS,
-                            number(wanted, PARTITIONS).map(String::valueOf).stream()
-                                    .toList())
-                    .with(
-                            "--" + REPLICAS,
-                            number(wanted, REPLICAS).map(String::valueOf).stream()
-                                    .toList())
-                    .with("--set", difference.pairs(key -> isSetAtOnce));
-            plan.add(new Step(Stage.TOPICS, create, wanted)
+            StateStep create = creating(name, wanted)
+                    .with("--set", difference.pairs(key -> isSetAtOnce))
+                    .with("--closed", closes);
+            plan.add(new Step(Stage.NEW_TOPICS, create, wanted)
                     .hiding(difference.secrets())
                     .tentativeIf(waits));
         } else {
-            resize(present, wanted, plan);
+            resize(present, wanted, !difference.set().isEmpty(), plan);
         }
+        // The settings of a new topic are checked as if it were created with them.
+        Optional<StateStep> trial = isNew && !isSetAtOnce
+                ? Optional.of(creating(name, wanted).with("--set", difference.pairs(kafkasKeys::contains)))
+                : Optional.empty();
         difference
                 .setting(key -> !isSetAtOnce, "topic:set", name)
                 .ifPresent(command -> plan.add(new Step(Stage.TOPICS, isNew ? command.losing("") : command, wanted)
                         .hiding(difference.secrets())
                         .tentativeIf(waits)
-                        .onNewSubjectIf(isNew)));
+                        .onNewSubjectIf(isNew)
+                        .tried(trial)));
         difference
                 .unsetting(key -> true, "topic:unset", name)
                 .ifPresent(command -> plan.add(new Step(Stage.REMOVALS, command, wanted)
                         .tentativeIf(!difference.set().isEmpty())));
-        // A rule may need the one before it, as a mask needs the contract's schema.
-        AtomicBoolean hasEarlierRule = new AtomicBoolean();
-        parts.forEach(part -> part.compare(name, wanted, plan, step -> step.tentativeIf(hasEarlierRule.getAndSet(true))
-                .onNewSubjectIf(isNew)));
+        boolean opens = closes || isClosed(name);
+        if (opens) {
+            plan.add(new Step(Stage.OPENINGS, StateStep.of("topic:unset", name, PluginTopicConfigs.CLOSED), wanted)
+                    .onNewSubjectIf(isNew));
+        }
+        if (isNew || opens || hasRule.get() || setsKeyOfPlugin) {
+            plan.revealing().add(name);
+        }
+    }
+
+    private static StateStep creating(String name, FileValue wanted) {
+        StateStep command = StateStep.of("topic:create", name);
+        for (String key : List.of(PARTITIONS, REPLICAS)) {
+            command = command.with(
+                    "--" + key,
+                    number(wanted, key).map(String::valueOf).stream().toList());
+        }
+        return command;
     }
 
     private Values.Difference difference(String topic, FileValue typed, Plan plan) {
@@ -209,7 +248,7 @@ final class TopicsSection implements Section {
         return difference;
     }
 
-    private void resize(TopicImage topic, FileValue wanted, Plan plan) {
+    private void resize(TopicImage topic, FileValue wanted, boolean setsKeys, Plan plan) {
         int partitions = topic.partitions().size();
         number(wanted, PARTITIONS).filter(count -> count != partitions).ifPresent(count -> {
             if (count > partitions) {
@@ -222,26 +261,34 @@ final class TopicsSection implements Section {
             }
         });
         int replicas = Topics.replicationFactor(topic);
-        number(wanted, REPLICAS).filter(count -> count != replicas).ifPresent(count -> {
-            StateStep command = StateStep.of("topic:replicas", topic.name(), count.toString())
-                    .with("--wait", true)
-                    .losing(count < replicas ? "topic=" + topic.name() + " keeps fewer copies of its records" : "");
-            if (canMoveReplicas) {
-                // min.insync.replicas rises after the replicas, and falls before them.
-                plan.add(new Step(count < replicas ? Stage.REMOVALS : Stage.TOPICS, command, wanted)
-                        .tentativeIf(count < replicas));
-            } else {
-                plan.cannotApply(
-                        wanted.child(REPLICAS),
-                        "topic=" + topic.name() + " has " + replicas
-                                + ", and only a plugin moves replicas; add balance: {} under plugins");
-            }
-        });
+        // A running reassignment may lead there already. A new setting such as min.insync.replicas must still wait for
+        // it.
+        int coming = setsKeys ? replicas : Topics.finalReplicationFactor(topic);
+        number(wanted, REPLICAS)
+                .filter(count -> count != replicas && count != coming)
+                .ifPresent(count -> {
+                    StateStep command = StateStep.of("topic:replicas", topic.name(), count.toString())
+                            .with("--wait", true)
+                            .losing(
+                                    count < replicas
+                                            ? "topic=" + topic.name() + " keeps fewer copies of its records"
+                                            : "");
+                    if (canMoveReplicas) {
+                        // min.insync.replicas rises after the replicas, and falls before them.
+                        plan.add(new Step(count < replicas ? Stage.REMOVALS : Stage.TOPICS, command, wanted)
+                                .tentativeIf(count < replicas));
+                    } else {
+                        plan.cannotApply(
+                                wanted.child(REPLICAS),
+                                "topic=" + topic.name() + " has " + replicas
+                                        + ", and only a plugin moves replicas; add balance: {} under plugins");
+                    }
+                });
     }
 
     private static Optional<Integer> number(FileValue topic, String key) {
         return topic.get(key).map(value -> {
-            if (!value.text().matches("0*[1-9]\\d{0,8}")) {
+            if (!NUMBER.matcher(value.text()).matches()) {
                 throw value.wrong("it must be a number >= 1");
             }
             return Integer.valueOf(value.text());

@@ -14,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -91,6 +92,15 @@ record Values(
     SortedMap<String, String> export() {
         SortedMap<String, String> shown = new TreeMap<>(stored);
         shown.replaceAll((key, value) -> isVisible.test(key, value) ? value : LEAVE);
+        return shown;
+    }
+
+    /** As {@link #export()}. The throttles of a reassignment end with it, so a file must not bring them back. */
+    SortedMap<String, String> export(boolean isReassigning, Consumer<String> notes) {
+        SortedMap<String, String> shown = export();
+        if (isReassigning && shown.keySet().removeAll(THROTTLES)) {
+            notes.accept("replication throttles are left out while replicas move");
+        }
         return shown;
     }
 

@@ -80,14 +80,24 @@ final class PluginRules {
                             .add(topic));
         }
         return topics.entrySet().stream()
-                .map(one -> Condition.of(
-                                CRITICAL,
-                                FILTER,
-                                one.getKey(),
-                                "filter=" + one.getKey() + " is missing, so reads and writes are refused",
-                                adviceForMissing(one.getKey(), ShippedPlugin.ofThisNode()))
-                        .withTopics(one.getValue()))
+                .map(one -> missing(one.getKey()).withTopics(one.getValue()))
                 .toList();
+    }
+
+    private static Condition missing(String filter) {
+        return filter.equals(PluginTopicConfigs.CLOSING_FILTER)
+                ? Condition.of(
+                        WARNING,
+                        FILTER,
+                        filter,
+                        "new topics refuse reads and writes until they have their rules; if state:apply has stopped, run it again",
+                        "change:list")
+                : Condition.of(
+                        CRITICAL,
+                        FILTER,
+                        filter,
+                        "filter=" + filter + " is missing, so reads and writes are refused",
+                        adviceForMissing(filter, ShippedPlugin.ofThisNode()));
     }
 
     /** Returns the command that brings a filter back. Topics name only the filter, and its plugin is gone. */

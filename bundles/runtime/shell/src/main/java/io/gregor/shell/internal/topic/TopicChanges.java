@@ -7,6 +7,8 @@ import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.weakening.Weakening;
+import io.gregor.shell.internal.batch.Batch;
+import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
 import io.gregor.shell.internal.change.ClusterEdit;
 import io.gregor.shell.internal.change.ClusterEditor;
@@ -17,17 +19,22 @@ import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.config.BrokerRetentionWarning;
 import io.gregor.shell.internal.config.ChangeSubmitter;
+import io.gregor.shell.internal.config.CurrentSettings;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.provided.SettingChanges;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +116,7 @@ public final class TopicChanges implements SettingChanges, EditKind {
     }
 
     void noteCreation(Caller caller, String topic) {
-        editor.note(caller, new Subjects(Map.of(), Map.of("new-topic/" + topic, "created")));
+        editor.note(caller, TopicCreations.subjects(topic));
     }
 
     void noteGrowth(Caller caller, String topic, int before, int after) {
@@ -169,10 +176,17 @@ public final class TopicChanges implements SettingChanges, EditKind {
         MetadataImage image = cluster.image();
         Topics.find(image, topic, OptionalInt.empty());
         TopicChange change = plan.apply(image);
-        BrokerRetentionWarning retention = new BrokerRetentionWarning(changes.current(), image);
-        Set<String> publicKeys = cluster.with(calls -> new TopicConfigs(calls, nodeId).publicKeys(topic));
-        List<String> lifted =
-                Weakening.ofChange(TopicChange.stored(image, topic), change.values(), changes.current()::ofTopics);
+        return edit(change, image, changes.current(), publicKeys(topic));
+    }
+
+    private Set<String> publicKeys(String topic) {
+        return cluster.with(calls -> new TopicConfigs(calls, nodeId).publicKeys(topic));
+    }
+
+    private TopicEdit edit(TopicChange change, MetadataImage image, CurrentSettings current, Set<String> publicKeys) {
+        String topic = change.topic();
+        BrokerRetentionWarning retention = new BrokerRetentionWarning(current, image);
+        List<String> lifted = Weakening.ofChange(TopicChange.stored(image, topic), change.values(), current::ofTopics);
         Supplier<List<String>> warnings =
                 () -> Stream.concat(retention.ofTopic(topic, change.values()).stream(), lifted.stream())
                         .toList();
@@ -191,5 +205,54 @@ public final class TopicChanges implements SettingChanges, EditKind {
                 : LateServices.require(protection, "the plugins cannot be asked yet")
                         .uncovered(change.topic(), before, after)
                         .join();
+    }
+
+    /** Begins several runs of {@code topic:set}, or else of {@code topic:unset}. Each must name another topic, and only Kafka's keys. */
+    public Batch<?> batch(boolean isSetting) {
+        return new Edits(isSetting);
+    }
+
+    /** Owned by the thread that runs the command. */
+    private final class Edits implements Batch<TopicEdit> {
+        private final boolean isSetting;
+        private final MetadataImage image = cluster.image();
+        private final CurrentSettings current = changes.current();
+
+        /** Kafka's keys are the same for all topics. */
+        private final Set<String> publicKeys = new HashSet<>();
+
+        Edits(boolean isSetting) {
+            this.isSetting = isSetting;
+        }
+
+        @Override
+        public TopicEdit plan(Caller caller, ParsedArguments words) {
+            String topic = words.word(0);
+            caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
+            Topics.find(image, topic, OptionalInt.empty());
+            TopicChange change = isSetting
+                    ? new TopicChange(topic, new TreeMap<>(words.pairs(words.from(1))))
+                    : TopicConfigs.unsetting(image, topic, words.from(1));
+            if (publicKeys.isEmpty()) {
+                publicKeys.addAll(publicKeys(topic));
+            }
+            return edit(change, image, current, publicKeys);
+        }
+
+        @Override
+        public List<ClusterEdit.Stored> send(BrokerCalls calls, int brokerId, List<TopicEdit> edits, boolean isDryRun) {
+            Map<String, ApiError> errors = new TopicConfigs(calls, brokerId)
+                    .alterAll(edits.stream().map(TopicEdit::change).toList(), isDryRun);
+            return edits.stream()
+                    .map(edit -> Batch.stored(
+                            edit,
+                            Objects.requireNonNull(errors.get(edit.change().topic()))))
+                    .toList();
+        }
+
+        @Override
+        public String refusal(TopicEdit edit) {
+            return "topic=" + edit.change().topic() + " is not changed";
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Need;
 import io.gregor.shared.shell.JsonNames;
+import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.brokers.ClusterAccess;
 import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.command.Caller;
@@ -70,35 +71,23 @@ public final class TopicCommands implements CommandSet {
                 "[--partitions N]: the number of partitions; default: num.partitions",
                 "[--replication-factor N]: the number of replicas of each partition; default: default.replication.factor",
                 "[--set KEY=VALUE]...: a setting of the topic, such as cleanup.policy=compact",
+                "[--closed]: it refuses reads and writes until you delete its setting " + PluginTopicConfigs.CLOSED
+                        + ", so that its masks can come first",
                 "[--dry-run]: validates the topic without creating it"
             },
             example = "topic:create orders --partitions 6 --set retention.ms=86400000",
             console = Need.NAMED,
-            httpOptions = {"--dry-run", "--partitions", "--replication-factor"},
+            httpOptions = {"--dry-run", "--partitions", "--replication-factor", "--closed"},
             auditedWords = 1)
     @JsonNames("topic partitions replicationFactor dryRun message")
     public Details create(Invocation call) {
-        requireMayCreate(call.caller(), call.word(0));
-        Topics.Wanted wanted = new Topics.Wanted(
-                call.word(0),
-                call.number("--partitions", 1, Integer.MAX_VALUE).orElse(-1),
-                call.number("--replication-factor", 1, Short.MAX_VALUE).orElse(-1),
-                call.pairs(call.values("--set")));
+        Topics.Wanted wanted = TopicCreations.wanted(call.caller(), call, restrictions);
         Details created = cluster.with(calls -> new Topics(calls).create(nodeId, wanted, call.has("--dry-run")));
         cluster.await(image -> call.has("--dry-run") || image.topics().getTopic(wanted.name()) != null);
         if (!call.has("--dry-run")) {
             changes.noteCreation(call.caller(), wanted.name());
         }
         return created;
-    }
-
-    private void requireMayCreate(Caller caller, String topic) {
-        if (!caller.may(AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME)) {
-            caller.require(AclOperation.CREATE, ResourceType.TOPIC, topic);
-        }
-        restrictions.againstCreating(caller, topic).ifPresent(reason -> {
-            throw new IllegalArgumentException("topic=" + topic + " is not created: " + reason);
-        });
     }
 
     @Command(
@@ -225,8 +214,6 @@ public final class TopicCommands implements CommandSet {
         Caller caller = call.caller();
         caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, call.word(0));
         return changes.apply(
-                caller,
-                cluster.with(calls -> new TopicConfigs(calls, nodeId).unsetting(call.word(0), call.from(1))),
-                call.has("--dry-run"));
+                caller, TopicConfigs.unsetting(cluster.image(), call.word(0), call.from(1)), call.has("--dry-run"));
     }
 }

@@ -31,12 +31,14 @@ import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfi
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigType;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsRequest;
 import org.apache.kafka.common.requests.IncrementalAlterConfigsResponse;
+import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,9 +108,9 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
     }
 
     /** The change that deletes keys which are set. */
-    public TopicChange unsetting(String topic, List<String> keys) {
-        Topics.find(calls.image(), topic, OptionalInt.empty());
-        Map<String, String> stored = TopicChange.stored(calls.image(), topic);
+    static TopicChange unsetting(MetadataImage image, String topic, List<String> keys) {
+        Topics.find(image, topic, OptionalInt.empty());
+        Map<String, String> stored = TopicChange.stored(image, topic);
         Map<String, @Nullable String> values = new TreeMap<>();
         for (String key : keys) {
             values.put(key, null);
@@ -132,6 +134,17 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
     /** Makes or checks a change. */
     void alter(TopicChange change, boolean isDryRun) {
         send(change, isDryRun, "topic=" + change.topic() + " is not changed");
+    }
+
+    /** Makes or checks the changes of different topics in one request, and returns the result for each topic. */
+    Map<String, ApiError> alterAll(List<TopicChange> all, boolean isDryRun) {
+        return calls
+                .change(brokerId, request(all, isDryRun), IncrementalAlterConfigsResponse.class, "topic:list", isDryRun)
+                .data()
+                .responses()
+                .stream()
+                .collect(Collectors.toMap(
+                        one -> one.resourceName(), one -> new ApiError(one.errorCode(), one.errorMessage())));
     }
 
     /**
@@ -167,7 +180,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
 
     private void checkVersions(List<Integer> brokers, TopicChange change) {
         Map<Integer, IncrementalAlterConfigsRequest.Builder> requests = new TreeMap<>();
-        brokers.forEach(id -> requests.put(id, request(change, true)));
+        brokers.forEach(id -> requests.put(id, request(List.of(change), true)));
         GregorNodes.brokersWithoutGuards(calls.image().cluster()).forEach(requests::remove);
         calls.ask(requests, IncrementalAlterConfigsResponse.class, CHECK_TIMEOUT_MS)
                 .forEach((id, response) -> {
@@ -185,7 +198,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
         require(
                 calls.change(
                         brokerId,
-                        request(wanted, isDryRun),
+                        request(List.of(wanted), isDryRun),
                         IncrementalAlterConfigsResponse.class,
                         "topic:settings " + wanted.topic(),
                         isDryRun),
@@ -200,7 +213,13 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
         BrokerCalls.require(result.errorCode(), result.errorMessage(), failed);
     }
 
-    private static IncrementalAlterConfigsRequest.Builder request(TopicChange wanted, boolean isDryRun) {
+    private static IncrementalAlterConfigsRequest.Builder request(List<TopicChange> all, boolean isDryRun) {
+        IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData().setValidateOnly(isDryRun);
+        all.forEach(wanted -> request.resources().add(alteration(wanted)));
+        return new IncrementalAlterConfigsRequest.Builder(request);
+    }
+
+    private static AlterConfigsResource alteration(TopicChange wanted) {
         List<AlterableConfig> changes = new ArrayList<>();
         wanted.values()
                 .forEach((key, value) -> changes.add(new AlterableConfig()
@@ -217,9 +236,7 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
             }
             resource.configs().add(change);
         }
-        IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData().setValidateOnly(isDryRun);
-        request.resources().add(resource);
-        return new IncrementalAlterConfigsRequest.Builder(request);
+        return resource;
     }
 
     private List<DescribeConfigsResourceResult> describe(String topic) {

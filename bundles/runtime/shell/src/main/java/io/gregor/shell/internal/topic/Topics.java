@@ -104,6 +104,14 @@ public record Topics(BrokerCalls calls) {
                 .orElse(0);
     }
 
+    /** The one that the topic has when its reassignments have ended. */
+    public static int finalReplicationFactor(TopicImage topic) {
+        return topic.partitions().values().stream()
+                .mapToInt(state -> state.replicas.length - state.removingReplicas.length)
+                .max()
+                .orElse(0);
+    }
+
     /** A replica that a reassignment is adding does not count yet. */
     private static int replicas(PartitionRegistration state) {
         return state.replicas.length - state.addingReplicas.length;
@@ -135,25 +143,8 @@ public record Topics(BrokerCalls calls) {
      * Creates a topic through a broker, which forwards the request to the controller.
      */
     public Details create(int brokerId, Wanted wanted, boolean isDryRun) {
-        CreatableTopic topic = new CreatableTopic()
-                .setName(wanted.name())
-                .setNumPartitions(wanted.partitions())
-                .setReplicationFactor((short) wanted.replicas());
-        wanted.config().forEach((key, value) -> topic.configs()
-                .add(new CreatableTopicConfig().setName(key).setValue(value)));
-        CreateTopicsRequestData request =
-                new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS).setValidateOnly(isDryRun);
-        request.topics().add(topic);
-        CreatableTopicResult result = calls.change(
-                        brokerId,
-                        new CreateTopicsRequest.Builder(request),
-                        CreateTopicsResponse.class,
-                        "topic:list",
-                        isDryRun)
-                .data()
-                .topics()
-                .iterator()
-                .next();
+        CreatableTopicResult result =
+                createAll(brokerId, List.of(wanted), isDryRun).get(0);
         BrokerCalls.require(result.errorCode(), result.errorMessage(), "topic=" + wanted.name() + " is not created");
         Cell partitions = known(result.numPartitions());
         Cell replicas = known(result.replicationFactor());
@@ -163,6 +154,30 @@ public record Topics(BrokerCalls calls) {
                 .with("partitions", partitions)
                 .with("replicationFactor", replicas)
                 .with("dryRun", isDryRun);
+    }
+
+    /** Sends one request for these topics, and returns the result of each, in their order. */
+    List<CreatableTopicResult> createAll(int brokerId, List<Wanted> all, boolean isDryRun) {
+        CreateTopicsRequestData request =
+                new CreateTopicsRequestData().setTimeoutMs(CREATE_TIMEOUT_MS).setValidateOnly(isDryRun);
+        for (Wanted wanted : all) {
+            CreatableTopic topic = new CreatableTopic()
+                    .setName(wanted.name())
+                    .setNumPartitions(wanted.partitions())
+                    .setReplicationFactor((short) wanted.replicas());
+            wanted.config().forEach((key, value) -> topic.configs()
+                    .add(new CreatableTopicConfig().setName(key).setValue(value)));
+            request.topics().add(topic);
+        }
+        var results = calls.change(
+                        brokerId,
+                        new CreateTopicsRequest.Builder(request),
+                        CreateTopicsResponse.class,
+                        "topic:list",
+                        isDryRun)
+                .data()
+                .topics();
+        return all.stream().map(wanted -> results.find(wanted.name())).toList();
     }
 
     /** Adds partitions to a topic through a broker, so that it has this many. */

@@ -65,7 +65,7 @@ public class ApplicationTest {
         };
         return new Application(
                         planner,
-                        new StepRunner(call, name -> DeclaredCommand.of(this).findFirst(), null, 1),
+                        new StepRunner(call, name -> DeclaredCommand.of(this).findFirst(), null, null, 1, false),
                         new ManualTime())
                 .run();
     }

@@ -164,7 +164,8 @@ class PluginsSectionTest {
         return new PluginsSection(
                 survey,
                 List.of(new ShippedPlugin("box", folder.resolve("box.jar"), "io.gregor.box", "", List.of())),
-                new PluginCompanions(survey, plugins, folder.resolve("c.yaml"), isOnNode));
+                new PluginCompanions(
+                        survey, plugins, name -> folder.resolve(name).toString(), isOnNode));
     }
 
     private static ClusterNode broker(int id) {

@@ -57,8 +57,16 @@ class SectionsTest {
     }
 
     private static AclsSection acls(AclBinding... present) {
+        return acls(Scope.ALL, present);
+    }
+
+    private static AclsSection acls(Scope scope, AclBinding... present) {
         return new AclsSection(
-                Optional.of(() -> Set.of(present)), syntax(AclCommands.class, "acl:add"), Optional.of("User:deploy"));
+                Optional.of(() -> Set.of(present)),
+                syntax(AclCommands.class, "acl:add"),
+                Optional.of("User:deploy"),
+                scope,
+                false);
     }
 
     private static AclBinding read(String principal, String topic, String host, AclPermissionType permission) {
@@ -142,6 +150,51 @@ class SectionsTest {
     }
 
     @Test
+    void anAclGoesBeforeARuleRevealsItsTopicUnlessTheFileGrantsTheSame() {
+        Plan plan = plan("--prune");
+        plan.revealing().add("pay.cards");
+        plan.add(new Step(Stage.RULES, StateStep.of("transform:set", "pay.cards"), file("{}")));
+
+        acls(
+                        read("User:leaves", "*", "*", AclPermissionType.ALLOW),
+                        read("User:moves", "pay.cards", "*", AclPermissionType.ALLOW),
+                        read("User:other", "shop.orders", "*", AclPermissionType.ALLOW))
+                .compare(
+                        file(
+                                "[{'principal': 'User:moves', 'operation': 'READ', 'resource': 'topic:pay.', 'prefixed': true},"
+                                        + " {'principal': 'User:new', 'operation': 'READ', 'resource': 'topic:pay.cards', 'deny': true}]"),
+                        plan);
+
+        assertThat(lines(plan))
+                .containsExactly(
+                        "acl:add User:new READ topic:pay.cards --deny",
+                        "acl:remove User:leaves READ 'topic:*'",
+                        "transform:set pay.cards",
+                        "acl:add User:moves READ topic:pay. --prefixed",
+                        "acl:remove User:moves READ topic:pay.cards",
+                        "acl:remove User:other READ topic:shop.orders");
+    }
+
+    @Test
+    void aScopePrunesItsOwnAclsAndWarnsOfWhoeverHasNoneLeft() {
+        Plan plan = plan("--prune");
+
+        acls(
+                        new Scope(List.of("pay.")),
+                        read("User:both", "pay.cards", "*", AclPermissionType.ALLOW),
+                        read("User:both", "shop.orders", "*", AclPermissionType.ALLOW),
+                        read("User:only", "pay.cards", "*", AclPermissionType.ALLOW),
+                        read("User:all", "*", "*", AclPermissionType.ALLOW))
+                .compare(file("[]"), plan);
+
+        assertThat(plan.steps())
+                .map(step -> step.line() + " " + step.warnings())
+                .containsExactly(
+                        "acl:remove User:both READ topic:pay.cards []",
+                        "acl:remove User:only READ topic:pay.cards [principal=User:only loses all its rights]");
+    }
+
+    @Test
     void anAclOfAnotherToolIsNoDifferenceFromItsExport() {
         AclsSection section = acls(
                 read("User:CN=a,OU=b", "orders*", "0:0:0:0:0:0:0:1", AclPermissionType.ALLOW),
@@ -201,6 +254,8 @@ class SectionsTest {
                 key -> key);
 
         assertThat(values.compare(Map.of(), plan("--prune")).unset()).containsExactly("other");
+        assertThat(values.export(true, note -> {})).containsOnlyKeys("other");
+        assertThat(values.export(false, note -> {})).hasSize(2);
     }
 
     @Test
