@@ -257,7 +257,7 @@ class StateFileIT {
         assertThat(ended(1, as("admin", "state:apply", "plugins: {balance: {}}")))
                 .contains("run this on a node: gregor shell plugin:enable balance --cluster");
         assertThat(ended(0, as("admin", "state:diff", export))).contains("the cluster is as the file says");
-        assertThat(node.process().wholeLog("audit.log") + node.process().logText())
+        assertThat(node.process().wholeLog("gregor-audit.log") + node.process().logText())
                 .doesNotContain(HASH_KEY);
     }
 

@@ -202,7 +202,7 @@ class StateOfTeamsIT {
                 .contains("User:billing", "User:checkout", "User:shop", "User:ship", "User:auditor")
                 .doesNotContain("User:former");
         Awaitility.await().untilAsserted(() -> assertThat(
-                        node.process().wholeLog("audit.log").lines())
+                        node.process().wholeLog("gregor-audit.log").lines())
                 .filteredOn(line ->
                         line.contains("\"acl:add\"") && line.contains("User:admin") && !line.contains("--dry-run"))
                 .hasSize(3)
