@@ -5,6 +5,7 @@ import io.gregor.cluster.internal.call.CallFaults;
 import io.gregor.cluster.internal.judge.Traffic;
 import io.gregor.cluster.internal.recorded.RecordKeeper;
 import io.gregor.cluster.internal.recorded.Revision;
+import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.rollout.Candidate;
 import java.util.HashMap;
 import java.util.List;
@@ -149,18 +150,31 @@ final class Participant {
         return RolloutReply.of(status);
     }
 
-    synchronized RolloutReply end(String rollout, String result) {
+    RolloutReply end(String rollout, String result) {
+        return end(rollout, result, false);
+    }
+
+    synchronized RolloutReply end(String rollout, String result, boolean isRefusal) {
         if (isOpen(rollout)) {
             Part own = current(rollout);
             String text = result;
+            boolean isRestored = true;
             try {
                 own.candidate().close();
             } catch (RuntimeException fault) {
+                isRestored = false;
                 text = "not restored, restart this node: " + CallFaults.reason(fault) + "; " + result;
             }
             part = null;
             status = status.ended(text);
-            journal.add(own.who(), status, own.candidate().notes());
+            // Only in this entry, because release 0.4 takes each entry with notes for an end.
+            journal.add(
+                    own.who(),
+                    status,
+                    isRefusal && isRestored,
+                    EntryContext.merged(
+                            own.candidate().notes(),
+                            EntryContext.ofAction(own.offer().terms().action())));
             host.later(GUARD_LINGER_MS, own.removeGuard());
             afterEnd.forEach(Runnable::run);
         }
@@ -212,7 +226,7 @@ final class Participant {
         String gist = missed.rollout() + reason.replaceAll("\\d", ""); // without the numbers of temporary files
         if (!gist.equals(refusals.put(missed.revisions().get(0).subject(), gist))) {
             status = missed.status(false, false, "refused to catch up", ": " + reason);
-            journal.add(missed.who(), status);
+            journal.add(missed.who(), status, /* isRefusal= */ true, Map.of());
         }
         return reason;
     }

@@ -152,12 +152,11 @@ final class CommandCalls {
         /** A client that is interrupted logs out, and one that is killed falls silent. */
         private void requireClient() {
             if (users.sessions().find(call.sessionKey()).isEmpty()) {
-                throw new IllegalArgumentException("not allowed to go on, because the session has ended");
+                throw new Refusal(Refusal.FORBIDDEN, "not allowed to go on, because the session has ended").inCommand();
             }
             if (client.isSilent() && call.header(Heartbeats.HEADER).isPresent()) {
-                throw new IllegalArgumentException(
-                        "not allowed to go on, because the client has been silent for seconds="
-                                + Heartbeats.LIMIT.toSeconds());
+                throw new Refusal(Refusal.FORBIDDEN, "not allowed to go on, because the client has been silent for seconds="
+                                + Heartbeats.LIMIT.toSeconds()).inCommand();
             }
         }
 
@@ -168,7 +167,7 @@ final class CommandCalls {
                 requireAccepted(command, words, rights);
             } catch (Refusal refusal) {
                 audit.report(command, call, rights, words, Audit.outcome(refusal));
-                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+                throw refusal.inCommand();
             }
             return isDone -> audit.report(command, call, rights, words, isDone ? Errors.NONE : Errors.INVALID_REQUEST);
         }
@@ -178,8 +177,10 @@ final class CommandCalls {
             requireClient();
             try {
                 return audit.change(command, call, rights, () -> words, same -> admitted(command, words, rights, run));
-            } catch (Refusal | IOException refusal) {
-                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+            } catch (Refusal refusal) {
+                throw refusal.inCommand();
+            } catch (IOException failed) {
+                throw new IllegalArgumentException(failed.getMessage(), failed);
             }
         }
 
@@ -290,7 +291,7 @@ final class CommandCalls {
                 checkChange(command, change, rights);
             } catch (Refusal refusal) {
                 refusals.add(refusal);
-                throw new IllegalArgumentException(refusal.getMessage(), refusal);
+                throw refusal.inCommand();
             }
         };
         Commands.Result result =

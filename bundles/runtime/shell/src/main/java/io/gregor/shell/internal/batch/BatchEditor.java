@@ -1,10 +1,11 @@
 package io.gregor.shell.internal.batch;
 
+import io.gregor.shell.internal.output.StatusException;
+
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
-import io.gregor.shell.internal.brokers.UnknownOutcomeException;
 import io.gregor.shell.internal.change.ClusterEdit;
 import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.command.Caller;
@@ -48,7 +49,7 @@ public final class BatchEditor {
     public record Run(Caller caller, ParsedArguments words) {}
 
     /** The output of a run, or else why it has failed. Immutable. */
-    public record Result(@Nullable Details output, String refusal) {}
+    public record Result(@Nullable Details output, @Nullable IllegalArgumentException refusal) {}
 
     private record Planned<E>(int place, Caller caller, E edit) {}
 
@@ -87,14 +88,14 @@ public final class BatchEditor {
                 records = 0;
             }
             records += batch.records(edit);
-            waiting.add(new Planned<>(place, run.caller(), edit));
+            waiting.add(new Planned<>(place, run.caller().beginning(), edit));
         }
         store(batch, waiting, isDryRun, results);
         return results;
     }
 
     private static Result failure(IllegalArgumentException refused) {
-        return new Result(null, String.valueOf(refused.getMessage()));
+        return new Result(null, refused);
     }
 
     /** Sends one request, and returns whether all of it was accepted. */
@@ -110,7 +111,7 @@ public final class BatchEditor {
             stored = brokers.with(calls -> batch.send(calls, nodeId, edits, isDryRun));
         } catch (IllegalArgumentException failed) {
             for (Planned<E> one : all) {
-                if (failed instanceof UnknownOutcomeException) {
+                if (StatusException.kindOf(failed) == StatusException.Kind.UNKNOWN_OUTCOME) {
                     recordUnknown(open, one.caller(), one.edit().subjects(), failed);
                 }
                 results.put(one.place(), failure(failed));
@@ -153,14 +154,14 @@ public final class BatchEditor {
                     stored.subjects().isEmpty()
                             ? batch.refusal(edit)
                             : "only a part is changed, see change:show " + number);
-            return new Result(edit.result(number, isDryRun), "");
+            return new Result(edit.result(number, isDryRun), null);
         } catch (IllegalArgumentException refused) {
             return failure(refused);
         }
     }
 
     private static CompletableFuture<Long> record(Journal open, Caller caller, Subjects made) {
-        return open.addUndoable(caller.user(), caller.source(), made.before(), made.after(), Subjects.NONE, List.of())
+        return open.addUndoable(caller.user(), caller.source(), made.before(), made.after(), Subjects.NONE, List.of(), made.notes(caller))
                 .completeOnTimeout(Subjects.NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS);
     }
 
@@ -171,6 +172,6 @@ public final class BatchEditor {
                 sent.before(),
                 sent.after(),
                 Journal.State.OTHER,
-                "unknown: " + unknown.getMessage());
+                "unknown: " + unknown.getMessage(), sent.notes(caller));
     }
 }

@@ -5,11 +5,11 @@ import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.brokers.BrokerCalls;
 import io.gregor.shell.internal.brokers.Brokers;
-import io.gregor.shell.internal.brokers.UnknownOutcomeException;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -59,7 +59,13 @@ public final class ClusterEditor {
     public void note(Caller caller, Subjects made) {
         Optional.ofNullable(journal).ifPresent(open -> {
             var unused = open.addUndoable(
-                    caller.user(), caller.source(), made.before(), made.after(), Subjects.NONE, List.of());
+                    caller.user(),
+                    caller.source(),
+                    made.before(),
+                    made.after(),
+                    Subjects.NONE,
+                    List.of(),
+                    made.notes(caller));
         });
     }
 
@@ -83,7 +89,10 @@ public final class ClusterEditor {
                     caller.confirm(edit.uncovered());
                 }
                 return new Made<>(edit, store(caller, edit, isDryRun, undoes), isDryRun);
-            } catch (OvertakenException overtaken) {
+            } catch (StatusException overtaken) {
+                if (overtaken.kind() != StatusException.Kind.OVERTAKEN) {
+                    throw overtaken;
+                }
                 if (attempt == ATTEMPTS) {
                     throw new IllegalArgumentException(
                             "nothing was changed: others came first, attempts=" + ATTEMPTS + "; try again", overtaken);
@@ -99,14 +108,18 @@ public final class ClusterEditor {
         ClusterEdit.Stored stored;
         try {
             stored = brokers.with(calls -> edit.send(calls, nodeId, isDryRun));
-        } catch (UnknownOutcomeException unknown) {
+        } catch (StatusException unknown) {
+            if (unknown.kind() != StatusException.Kind.UNKNOWN_OUTCOME) {
+                throw unknown;
+            }
             open.add(
                     caller.user(),
                     caller.source(),
                     edit.subjects().before(),
                     edit.subjects().after(),
                     Journal.State.OTHER,
-                    "unknown: " + unknown.getMessage());
+                    "unknown: " + unknown.getMessage(),
+                    edit.subjects().notes(caller));
             throw unknown;
         }
         Subjects made = stored.subjects();
@@ -117,7 +130,13 @@ public final class ClusterEditor {
                 brokers.await(image -> edit.isSeen(made, image));
             } finally {
                 number = open.addUndoable(
-                                caller.user(), caller.source(), made.before(), made.after(), undoes, edit.uncovered())
+                                caller.user(),
+                                caller.source(),
+                                made.before(),
+                                made.after(),
+                                undoes,
+                                edit.uncovered(),
+                                made.notes(caller))
                         .completeOnTimeout(Subjects.NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS)
                         .join();
             }

@@ -1,5 +1,8 @@
 package io.gregor.shell.internal.state;
 
+import io.gregor.shell.internal.output.StatusException;
+import java.util.Objects;
+
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Invoker;
 import io.gregor.shell.internal.batch.BatchEditor;
@@ -35,7 +38,6 @@ record StepRunner(
         StateCalls nodes,
         int nodeId,
         boolean onlyCompares) {
-    private static final String NOT_ALLOWED = "not allowed to ";
 
     /**
      * What is known of a step before it runs. Immutable.
@@ -51,7 +53,7 @@ record StepRunner(
 
         /** Whether it would fail whatever runs before it. */
         boolean isRefused() {
-            return !refusal.isEmpty() && (step.check() == Step.Check.DECISIVE || refusal.contains(NOT_ALLOWED));
+            return !refusal.isEmpty() && step.check() == Step.Check.DECISIVE;
         }
     }
 
@@ -59,13 +61,14 @@ record StepRunner(
      * A run or a dry run of a step. Immutable.
      *
      * @param refusal empty if it has succeeded
+     * @param isDenied whether it is refused because the user lacks a right
      * @param lacking as for {@link Checked}
      */
-    record Attempt(Outcome outcome, String refusal, String lacking) {
-        static final Attempt NONE = new Attempt(Outcome.NONE, "", "");
+    record Attempt(Outcome outcome, String refusal, boolean isDenied, String lacking) {
+        static final Attempt NONE = new Attempt(Outcome.NONE, "", false, "");
 
         static Attempt failed(IllegalArgumentException refused) {
-            return new Attempt(Outcome.NONE, String.valueOf(refused.getMessage()), "");
+            return new Attempt(Outcome.NONE, String.valueOf(refused.getMessage()), StatusException.kindOf(refused) == StatusException.Kind.DENIED, "");
         }
     }
 
@@ -117,7 +120,7 @@ record StepRunner(
     private Checked checked(Step step, Attempt attempt) {
         Outcome outcome = attempt.outcome();
         String refusal = attempt.refusal().replaceFirst("^refused, nothing was changed: ", "");
-        boolean isUnchecked = onlyCompares && refusal.contains(NOT_ALLOWED);
+        boolean isUnchecked = onlyCompares && attempt.isDenied();
         List<String> found = outcome.losses();
         String planned = Stream.of(step.command().loss().split("; "))
                 .filter(part -> !found.contains(part))
@@ -130,7 +133,7 @@ record StepRunner(
         if (isUnchecked) {
             warnings.add("it is not checked: " + refusal);
         }
-        return new Checked(step, warnings, losses, isUnchecked ? "" : refusal, attempt.lacking());
+        return new Checked(attempt.isDenied() ? step.with(Step.Check.DECISIVE) : step, warnings, losses, isUnchecked ? "" : refusal, attempt.lacking());
     }
 
     /** Runs one of the {@linkplain BatchedSteps#groups groups}, and returns by their places the steps that were tried. */
@@ -162,15 +165,9 @@ record StepRunner(
 
     /** The user of one step. It has no terminal, because the user has been asked about all steps at once. */
     private Caller caller(Mode mode) {
-        Caller user = call.caller();
+        Caller user = call.caller().unasked();
         Invoker rights = user.rights();
-        return new Caller(
-                user.user(),
-                user.source(),
-                rights != null && mode == Mode.REVIEW ? new Reviewer(rights) : rights,
-                user.check(),
-                user.directory(),
-                null);
+        return rights != null && mode == Mode.REVIEW ? user.judgedBy(new Reviewer(rights)) : user;
     }
 
     private static String lacking(Caller caller) {
@@ -180,8 +177,7 @@ record StepRunner(
     private Attempt alone(Step step, Mode mode) {
         Caller user = call.caller();
         if (step.stage().changesCode() && !user.isOwnUser()) {
-            throw new IllegalArgumentException(
-                    "not allowed to change code over HTTP; run this on a node: gregor shell " + step.text());
+            throw new StatusException(StatusException.Kind.DENIED, "not allowed to change code over HTTP; run this on a node: gregor shell " + step.text());
         }
         DeclaredCommand command = command(step);
         List<String> words = step.command().with("--dry-run", mode != Mode.RUN).words();
@@ -193,7 +189,7 @@ record StepRunner(
         Invoker route = user.rights();
         Outcome outcome =
                 route == null || mode == Mode.REVIEW ? run.get() : route.throughRoute(command.spec(), words, run);
-        return new Attempt(outcome, "", lacking(caller));
+        return new Attempt(outcome, "", false, lacking(caller));
     }
 
     /** A step that its route has let in, and what writes its line of the audit log. */
@@ -222,12 +218,7 @@ record StepRunner(
                         .forEach((at, result) -> {
                             Admitted one = admitted.get(at);
                             Details output = result.output();
-                            attempts.put(
-                                    one.place(),
-                                    new Attempt(
-                                            output == null ? Outcome.NONE : Outcome.of(output),
-                                            result.refusal(),
-                                            lacking(one.run().caller())));
+attempts.put(one.place(), output == null ? Attempt.failed(Objects.requireNonNull(result.refusal())) : new Attempt(Outcome.of(output), "", false, lacking(one.run().caller())));
                         });
             }
         } finally {

@@ -1,9 +1,7 @@
 package io.gregor.shell.internal.undo;
 
 import io.gregor.internal.change.EntryContext;
-import io.gregor.internal.shell.Commands;
 import io.gregor.shared.text.Printable;
-import io.gregor.shell.internal.change.Subjects;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.journal.Action;
@@ -36,10 +34,10 @@ record UndoChoice(History history, Invocation call) {
                 .or(() -> isBare()
                         ? UndoPlan.candidates(history).stream().findFirst().map(UndoPlan::of)
                         : UndoPlan.lastLocal(history))
-                .orElseThrow(() -> new IllegalArgumentException("there is no change to undo" + warned(silentNodes())));
+                .orElseThrow(() -> new IllegalArgumentException("there is no change to undo"
+                        + warned(warnings(history.actions().stream().filter(Action::isOpen)))));
         if (!isVisible(plan.action())) {
-            throw new StatusException(
-                    Commands.DENIED,
+            throw StatusException.denied(
                     "not allowed to principal=" + call.caller().user() + ": change "
                             + plan.entry().id() + " is of ACLs, a topic or a group that this user may not describe");
         }
@@ -95,15 +93,15 @@ record UndoChoice(History history, Invocation call) {
                 .filter(Action::isOpen);
     }
 
-    /** Adds the way on to the refusal of the node that does the work. Another node's refusal is only a text. */
+    /** Adds the way on to the refusal of the node that does the work. */
     IllegalArgumentException explained(UndoPlan plan, IllegalArgumentException refused) {
         String reason = String.valueOf(refused.getMessage());
-        if (isBare() && !(refused instanceof StatusException)) {
-            return new IllegalArgumentException(refusal(plan, reason, reason.contains("cannot be undone")), refused);
+        StatusException.Kind kind = StatusException.kindOf(refused);
+        boolean isDone = kind == StatusException.Kind.ALREADY_DONE;
+        if (isBare() && StatusException.statusOf(refused) == StatusException.FAILED) {
+            return new StatusException(kind, refusal(plan, reason, isDone || kind == StatusException.Kind.CANNOT_UNDO));
         }
-        return reason.contains(Subjects.AS_BEFORE)
-                ? new IllegalArgumentException(reason + older(plan), refused)
-                : refused;
+        return isDone ? new StatusException(kind, reason + older(plan)) : refused;
     }
 
     /** Says why a change is not taken back. If that will last, a bare undo also says how to reach the change before it. */
@@ -121,7 +119,7 @@ record UndoChoice(History history, Invocation call) {
                 .dropWhile(action -> !action.equals(plan.action()))
                 .skip(1)
                 .filter(action -> !action.line().equals(plan.action()))
-                .filter(UndoPlan::isCandidate)
+                .filter(Action::isCandidate)
                 .filter(action -> Obstacle.of(UndoPlan.of(action)).isEmpty())
                 .findFirst()
                 .filter(this::isVisible)
@@ -145,22 +143,24 @@ record UndoChoice(History history, Invocation call) {
 
     /** Warns of what may be newer than the change that a bare undo has chosen. */
     List<String> warnings(UndoPlan plan) {
-        if (!isBare()) {
-            return List.of();
-        }
-        Stream<String> ofClients = newerThan(plan)
-                .filter(this::isVisible)
-                .limit(1)
-                .map(action -> "the newer change " + ChangeWords.whole(action)
-                        + " came through the Admin API, and stays; change:undo " + action.id() + " takes it back");
-        return Stream.concat(silentNodes().stream(), ofClients).toList();
+        return isBare() ? warnings(newerThan(plan)) : List.of();
     }
 
-    /** Tells the user of a bare dry run which newer changes the choice cannot know of. */
-    Optional<String> note() {
-        return isBare() && call.has("--dry-run")
-                ? Optional.of("note: the journal lacks most changes that Kafka clients make to topics, ACLs and quotas")
-                : Optional.empty();
+    /** Takes the open changes that the choice has passed over, newest first. */
+    private List<String> warnings(Stream<Action> passed) {
+        List<Action> ofClients = passed.filter(action -> action.head().origin().isOfClient())
+                .filter(this::isVisible)
+                .toList();
+        return Stream.concat(
+                        silentNodes().stream(),
+                        ofClients.stream().limit(1).map(newest -> stays(newest, ofClients.size() - 1)))
+                .toList();
+    }
+
+    private static String stays(Action newest, int others) {
+        return "the newer change " + ChangeWords.whole(newest) + " came through the Admin API, and stays"
+                + (Obstacle.of(UndoPlan.of(newest)).isEmpty() ? "; change:undo " + newest.id() + " takes it back" : "")
+                + (others == 0 ? "" : "; change:list source=admin shows " + others + " more");
     }
 
     private List<String> silentNodes() {
