@@ -107,10 +107,10 @@ class StateInBatchesIT {
             file.append("  - {principal: 'User:app-%d', operation: READ, resource: 'topic:%s.%d'}\n"
                     .formatted(at, prefix, at % TOPICS));
         }
-        Files.writeString(folder.resolve("cluster.yaml"), file);
+        Path path = Files.writeString(folder.resolve("cluster.yaml"), file);
         long startNs = System.nanoTime();
         Finished applied = GregorProcess.gregor(
-                folder, "shell", "--home", node.process().home().toString(), "state:apply", "cluster.yaml");
+                folder, "shell", "--home", node.process().home().toString(), "state:apply", path.toString());
         long tookMs = Duration.ofNanos(System.nanoTime() - startNs).toMillis();
         assertThat(applied.output().lines().reduce((earlier, later) -> later))
                 .contains("applied: commands=" + (topics + acls));
