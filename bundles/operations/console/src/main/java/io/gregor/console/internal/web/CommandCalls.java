@@ -155,8 +155,11 @@ final class CommandCalls {
                 throw new Refusal(Refusal.FORBIDDEN, "not allowed to go on, because the session has ended").inCommand();
             }
             if (client.isSilent() && call.header(Heartbeats.HEADER).isPresent()) {
-                throw new Refusal(Refusal.FORBIDDEN, "not allowed to go on, because the client has been silent for seconds="
-                                + Heartbeats.LIMIT.toSeconds()).inCommand();
+                throw new Refusal(
+                                Refusal.FORBIDDEN,
+                                "not allowed to go on, because the client has been silent for seconds="
+                                        + Heartbeats.LIMIT.toSeconds())
+                        .inCommand();
             }
         }
 
@@ -300,7 +303,7 @@ final class CommandCalls {
             throw refusals.get(0);
         }
         if (result.status() == Commands.DENIED || (result.status() != 0 && rights.wasDenied())) {
-            throw new Refusal(Refusal.FORBIDDEN, result.errors());
+            throw new Refusal(Refusal.FORBIDDEN, result.errors(), Math.max(1, result.finding()));
         }
         if (result.status() != 0) {
             throw new Refusal(result.status() == MISUSED ? Refusal.MALFORMED : Refusal.FAILED, result.errors());
