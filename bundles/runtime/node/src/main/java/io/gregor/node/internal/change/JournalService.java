@@ -11,11 +11,13 @@ final class JournalService implements Journal {
     private final ChangeJournal journal;
     private final ChangeReports reports;
     private final ReconfigurationThread thread;
+    private final WaitingClientChanges ofClients;
 
     JournalService(ChangeJournal journal, ChangeReports reports, ReconfigurationThread thread) {
         this.journal = journal;
         this.reports = reports;
         this.thread = thread;
+        this.ofClients = new WaitingClientChanges(reports, thread::soon);
     }
 
     @Override
@@ -59,6 +61,11 @@ final class JournalService implements Journal {
             Map<String, String> notes) {
         return CompletableFuture.supplyAsync(
                 () -> reports.recordUndoable(who, source, before, after, undoes, uncovered, notes), thread::soon);
+    }
+
+    @Override
+    public void addOfClient(String who, String source, List<ClientChange> changes) {
+        ofClients.add(who, source, changes);
     }
 
     @Override
