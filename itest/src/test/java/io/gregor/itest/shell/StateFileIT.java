@@ -158,7 +158,7 @@ class StateFileIT {
                         "--deny",
                         "topic:create",
                         "transforms.hash.key=[hidden]",
-                        "transform:set",
+                        "transform:apply",
                         "topic:unset payments",
                         "acl:add User:alice",
                         "listener:add")

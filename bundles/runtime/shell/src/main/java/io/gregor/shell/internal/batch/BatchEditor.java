@@ -1,7 +1,5 @@
 package io.gregor.shell.internal.batch;
 
-import io.gregor.shell.internal.output.StatusException;
-
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shell.internal.brokers.BrokerCalls;
@@ -12,6 +10,7 @@ import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -161,7 +160,14 @@ public final class BatchEditor {
     }
 
     private static CompletableFuture<Long> record(Journal open, Caller caller, Subjects made) {
-        return open.addUndoable(caller.user(), caller.source(), made.before(), made.after(), Subjects.NONE, List.of(), made.notes(caller))
+        return open.addUndoable(
+                        caller.user(),
+                        caller.source(),
+                        made.before(),
+                        made.after(),
+                        Subjects.NONE,
+                        List.of(),
+                        made.notes(caller))
                 .completeOnTimeout(Subjects.NONE, JOURNAL_LIMIT_S, TimeUnit.SECONDS);
     }
 
@@ -172,6 +178,7 @@ public final class BatchEditor {
                 sent.before(),
                 sent.after(),
                 Journal.State.OTHER,
-                "unknown: " + unknown.getMessage(), sent.notes(caller));
+                "unknown: " + unknown.getMessage(),
+                sent.notes(caller));
     }
 }

@@ -1,8 +1,5 @@
 package io.gregor.shell.internal.state;
 
-import io.gregor.shell.internal.output.StatusException;
-import java.util.Objects;
-
 import io.gregor.internal.shell.CommandSpec;
 import io.gregor.internal.shell.Invoker;
 import io.gregor.shell.internal.batch.BatchEditor;
@@ -11,10 +8,12 @@ import io.gregor.shell.internal.command.DeclaredCommand;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.Syntax;
 import io.gregor.shell.internal.output.Details;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -68,7 +67,11 @@ record StepRunner(
         static final Attempt NONE = new Attempt(Outcome.NONE, "", false, "");
 
         static Attempt failed(IllegalArgumentException refused) {
-            return new Attempt(Outcome.NONE, String.valueOf(refused.getMessage()), StatusException.kindOf(refused) == StatusException.Kind.DENIED, "");
+            return new Attempt(
+                    Outcome.NONE,
+                    String.valueOf(refused.getMessage()),
+                    StatusException.kindOf(refused) == StatusException.Kind.DENIED,
+                    "");
         }
     }
 
@@ -133,7 +136,12 @@ record StepRunner(
         if (isUnchecked) {
             warnings.add("it is not checked: " + refusal);
         }
-        return new Checked(attempt.isDenied() ? step.with(Step.Check.DECISIVE) : step, warnings, losses, isUnchecked ? "" : refusal, attempt.lacking());
+        return new Checked(
+                attempt.isDenied() ? step.with(Step.Check.DECISIVE) : step,
+                warnings,
+                losses,
+                isUnchecked ? "" : refusal,
+                attempt.lacking());
     }
 
     /** Runs one of the {@linkplain BatchedSteps#groups groups}, and returns by their places the steps that were tried. */
@@ -177,7 +185,9 @@ record StepRunner(
     private Attempt alone(Step step, Mode mode) {
         Caller user = call.caller();
         if (step.stage().changesCode() && !user.isOwnUser()) {
-            throw new StatusException(StatusException.Kind.DENIED, "not allowed to change code over HTTP; run this on a node: gregor shell " + step.text());
+            throw new StatusException(
+                    StatusException.Kind.DENIED,
+                    "not allowed to change code over HTTP; run this on a node: gregor shell " + step.text());
         }
         DeclaredCommand command = command(step);
         List<String> words = step.command().with("--dry-run", mode != Mode.RUN).words();
@@ -218,7 +228,15 @@ record StepRunner(
                         .forEach((at, result) -> {
                             Admitted one = admitted.get(at);
                             Details output = result.output();
-attempts.put(one.place(), output == null ? Attempt.failed(Objects.requireNonNull(result.refusal())) : new Attempt(Outcome.of(output), "", false, lacking(one.run().caller())));
+                            attempts.put(
+                                    one.place(),
+                                    output == null
+                                            ? Attempt.failed(Objects.requireNonNull(result.refusal()))
+                                            : new Attempt(
+                                                    Outcome.of(output),
+                                                    "",
+                                                    false,
+                                                    lacking(one.run().caller())));
                         });
             }
         } finally {
