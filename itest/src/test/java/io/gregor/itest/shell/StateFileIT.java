@@ -155,10 +155,11 @@ class StateFileIT {
         assertThat(applied)
                 .containsSubsequence(
                         "plugin:enable",
+                        "--deny",
                         "topic:create",
                         "transforms.hash.key=[hidden]",
                         "transform:apply",
-                        "--deny",
+                        "topic:unset payments",
                         "acl:add User:alice",
                         "listener:add")
                 .doesNotContain(HASH_KEY);
@@ -246,8 +247,8 @@ class StateFileIT {
         assertThat(ended(0, as("alice", "state:export", "")))
                 .contains("pay-out", "mask-all-except")
                 .doesNotContain("salaries", "checkout", "FILED");
-        assertThat(ended(1, as("alice", "state:diff", own, "--prune")))
-                .contains("--prune needs DESCRIBE")
+        assertThat(ended(0, as("alice", "state:diff", own, "--prune")))
+                .contains("topics=payments are not in the file")
                 .doesNotContain("salaries");
         assertThat(ended(1, as("alice", "state:diff", "topics: {salaries: {partitions: 1}}")))
                 .contains("not allowed to principal=User:alice");
@@ -260,7 +261,7 @@ class StateFileIT {
         assertThat(ended(1, as("admin", "state:apply", "plugins: {balance: {}}")))
                 .contains("run this on a node: gregor shell plugin:enable balance --cluster");
         assertThat(ended(0, as("admin", "state:diff", export))).contains("the cluster is as the file says");
-        assertThat(node.process().wholeLog("audit.log") + node.process().logText())
+        assertThat(node.process().wholeLog("gregor-audit.log") + node.process().logText())
                 .doesNotContain(HASH_KEY);
     }
 

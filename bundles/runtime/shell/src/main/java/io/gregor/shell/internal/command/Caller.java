@@ -100,13 +100,18 @@ public record Caller(
         return new Caller(user, source, rights, check, directory, null, notes);
     }
 
+    /** The same user, whose rights another object decides. */
+    public Caller judgedBy(Invoker other) {
+        return new Caller(user, source, other, check, directory, terminal, notes);
+    }
+
     /** The same user within a command that has these {@link #notes}, such as one on another node. */
     public Caller within(Map<String, String> command) {
         return new Caller(user, source, rights, check, directory, terminal, command);
     }
 
     /** The user of a command that begins now. If another command runs it, it is a step of that one. */
-    Caller beginning() {
+    public Caller beginning() {
         String id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
         return within(EntryContext.merged(
                 notes, Map.of(notes.containsKey(EntryContext.ACTION) ? EntryContext.STEP : EntryContext.ACTION, id)));
