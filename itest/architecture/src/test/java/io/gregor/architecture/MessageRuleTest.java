@@ -43,7 +43,7 @@ class MessageRuleTest {
             "OlderEntries",
             "PreviousCalls",
             "RemoteShell",
-            "RuleChange",
+            "TopicRulesChange",
             "StartCheck");
 
     /** The class looks for a name, or for a constant that it shares with the writer. */

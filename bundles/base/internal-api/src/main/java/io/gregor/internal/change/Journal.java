@@ -60,18 +60,8 @@ public interface Journal {
      *
      * @param undoes the number of the change that this one takes back, or -1
      * @param uncovered what clients may see now that a filter has kept from them; it goes into the result and the log
+     * @param notes the entry's {@link EntryContext#notes}
      */
-    default CompletableFuture<Long> addUndoable(
-            String who,
-            String source,
-            Map<String, String> before,
-            Map<String, String> after,
-            long undoes,
-            List<String> uncovered) {
-        return addUndoable(who, source, before, after, undoes, uncovered, Map.of());
-    }
-
-    /** The same with its {@link EntryContext#notes}. */
     default CompletableFuture<Long> addUndoable(
             String who,
             String source,
