@@ -28,6 +28,9 @@ final class ActionFolder {
     /** The ids of the commands that have made a change in steps. */
     private final Set<String> stepwise = new HashSet<>();
 
+    /** By the id of its entry, the earlier rollout that has put a node's own change of a plugin right, as after a restore. */
+    private final Map<String, String> repaired = new HashMap<>();
+
     private final Map<String, Action> byKey = new LinkedHashMap<>();
     private final Map<String, Action> byEntry = new HashMap<>();
     private final Map<Action, Integer> places = new HashMap<>();
@@ -41,6 +44,23 @@ final class ActionFolder {
                 stepwise.add(command);
             } else if (seen.kind() == EntryKind.ROLLOUT && !command.isEmpty()) {
                 rollouts.put(command, seen.rollout());
+            }
+        }
+        findRepairs();
+    }
+
+    private void findRepairs() {
+        Map<String, List<Sighting>> sinceRollout = new HashMap<>();
+        for (ClusterChange change : changes) {
+            Sighting seen = change.origin();
+            if (!seen.rollout().isEmpty()) {
+                List<Sighting> own = sinceRollout.computeIfAbsent(seen.rollout(), first -> new ArrayList<>());
+                own.stream()
+                        .filter(one ->
+                                one.node().equals(seen.node()) && one.subject().equals(seen.subject()))
+                        .forEach(one -> repaired.putIfAbsent(one.id(), seen.rollout()));
+            } else if (seen.entry().source().equals("deploy") && seen.entry().isApplied()) {
+                sinceRollout.values().forEach(own -> own.add(seen));
             }
         }
     }
@@ -77,7 +97,7 @@ final class ActionFolder {
         String command = entry.context().command();
         String rollout = seen.rollout().isEmpty() && entry.source().equals("rollout")
                 ? rollouts.getOrDefault(command, "")
-                : seen.rollout();
+                : repaired.getOrDefault(seen.id(), seen.rollout());
         if (!rollout.isEmpty()) {
             return rolloutKey(rollout);
         }

@@ -106,6 +106,16 @@ class UndoChoiceTest {
     }
 
     @Test
+    void aRestoredVersionThatTheRecordHasReplacedAgainBlocksNoUndo() {
+        journals.rollout("a1", "", "", "", "");
+        journals.subject(2, "deploy", "plugin mask", null, "1.0", State.APPLIED, "applied");
+        journals.subject(2, "deploy", "plugin mask", "1.0", "2.0", State.APPLIED, "applied");
+        journals.notes(2, Map.of(EntryContext.ROLLOUT, "a1"));
+
+        assertThat(chosen()).isEqualTo(chosen("4"));
+    }
+
+    @Test
     void aRunningRolloutIsAbortedButNotFromADryRun() {
         journals.rollout("a1", "", null, null);
 
