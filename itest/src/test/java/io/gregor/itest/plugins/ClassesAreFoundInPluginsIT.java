@@ -79,9 +79,25 @@ class ClassesAreFoundInPluginsIT {
 
             Path lacking =
                     ExtensionJars.of("classes", "2.0.0", ShortNamesPolicy.class).writeTo(home.resolve("classes-2.jar"));
-            assertThat(node.shell("plugin:rollout " + lacking + " --allow-idle --for 1s")
+            assertThat(node.shell("plugin:rollout " + lacking + " --allow-idle --for 1s --max-latency 1000x")
                             .output())
                     .contains("rolled back: ", "it lacks a class that the configuration names");
+
+            Path next = ExtensionJars.of(
+                            "classes",
+                            "3.0.0",
+                            SecretTopicsAuthorizer.class,
+                            ShortNamesPolicy.class,
+                            BrokerSevenSelector.class,
+                            RecordingReporter.class)
+                    .writeTo(home.resolve("classes.jar"));
+            assertThat(node.shell("plugin:rollout " + next + " --allow-idle --for 1s --max-latency 1000x")
+                            .output())
+                    .contains("rolled out: ");
+            assertThat(ExtensionJars.events(home))
+                    .as("one instance of each version")
+                    .filteredOn("reporter configured node=1"::equals)
+                    .hasSize(2);
 
             Files.delete(jar);
             await().atMost(LIMIT).untilAsserted(() -> assertThat(ExtensionJars.described(node, "open-1"))

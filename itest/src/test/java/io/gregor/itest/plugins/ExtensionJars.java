@@ -17,7 +17,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 /**
  * Builds jars of the plugins in the package {@code extensions}, and observes their effects. Owned by the test thread.
  */
-final class ExtensionJars {
+public final class ExtensionJars {
     private static final String[] PACKAGES = {
         "io.gregor.api.security",
         "org.apache.kafka.common",
@@ -39,7 +39,7 @@ final class ExtensionJars {
     private ExtensionJars() {}
 
     /** A jar with these classes, which registers nothing. */
-    static PluginJar of(String name, String version, Class<?>... classes) {
+    public static PluginJar of(String name, String version, Class<?>... classes) {
         return PluginJar.named("io.gregor.itest." + name, version)
                 .imports(PACKAGES)
                 .classes(EventLog.class)
@@ -89,7 +89,7 @@ final class ExtensionJars {
     }
 
     /** The lines that the plugins have written to the {@link EventLog}. */
-    static List<String> events(Path home) throws IOException {
+    public static List<String> events(Path home) throws IOException {
         Path file = EventLog.file(home);
         return Files.exists(file) ? Files.readAllLines(file) : List.of();
     }

@@ -11,6 +11,7 @@ import io.gregor.internal.metadata.ControllerChannels;
 import io.gregor.internal.metadata.MetadataFeed;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
 import io.gregor.internal.resident.node.LiveConfigState;
@@ -94,6 +95,7 @@ public final class DynamicNodeConfig {
         slot.taken();
         services.add(Journal.class, live.journalService());
         services.add(ListenerConfig.class, live);
+        services.add(PluginClassUser.class, live);
         services.add(LiveConfig.class, live);
         services.add(ConfigReload.class, live);
     }

@@ -9,6 +9,8 @@ import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.NodeSpec;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.plugins.ExtensionJars;
+import io.gregor.itest.plugins.extensions.RecordingReporter;
 import io.gregor.itest.plugins.recorded.CheckedVersion;
 import io.gregor.itest.plugins.recorded.HandlerCalls;
 import io.gregor.itest.plugins.recorded.Requests;
@@ -134,6 +136,23 @@ class JoiningBrokersIT {
         Files.writeString(deploy.resolve("Checked.cfg"), before);
         cluster.restart(3);
         assertThat(Requests.hearFirst(cluster.spec(3).port())).endsWith("later");
+
+        new Operator(cluster.spec(3).home()).run("plugin:undo Checked.cfg");
+        second.awaitOn(cluster, Cluster.BROKERS);
+    }
+
+    @Test
+    void aNewBrokerStartsTheReporterThatADefaultNamesOnceItsPluginHasCome() throws IOException {
+        run("plugin:rollout "
+                + ExtensionJars.of("classes", "1.0.0", RecordingReporter.class)
+                        .writeTo(directory.resolve("classes.jar"))
+                + CheckedVersion.BRIEFLY);
+        run("config:set --cluster metric.reporters=" + RecordingReporter.class.getName());
+
+        cluster.add(NEW);
+
+        soon().untilAsserted(() ->
+                assertThat(ExtensionJars.events(cluster.spec(NEW).home())).contains("reporter configured node=" + NEW));
     }
 
     private static void copy(Path from, Path to) throws IOException {

@@ -30,6 +30,13 @@ final class ListenerRetry {
         }
     }
 
+    /** Tries again in a moment if a stored value was refused, because it may name a class of a plugin that is arriving. */
+    void afterPlugin() {
+        if (!values.notApplied().isEmpty()) {
+            schedule();
+        }
+    }
+
     private void schedule() {
         if (!isScheduled) {
             isScheduled = true;

@@ -10,8 +10,10 @@ import io.gregor.internal.change.LiveConfig.Proposal;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.change.LiveConfig.Store;
 import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.resident.node.LiveConfigState;
 import io.gregor.node.internal.config.Settings;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * Implements {@link LiveConfig}: serves reads from snapshots, and hands changes to {@link Reconfiguration} on the
  * reconfiguration thread, which it creates and closes. Shared: any thread.
  */
-public final class LiveConfigService implements LiveConfig, ConfigReload, ListenerConfig, AutoCloseable {
+public final class LiveConfigService
+        implements LiveConfig, ConfigReload, ListenerConfig, PluginClassUser, AutoCloseable {
     private static final long SETTLE_LIMIT_MS = 500;
 
     private final ReconfigurationThread thread;
@@ -238,7 +241,12 @@ public final class LiveConfigService implements LiveConfig, ConfigReload, Listen
 
     /** Tries to open the waiting listeners without waiting for their next turn. */
     public void retryListeners() {
-        thread.soon(reconfiguration::retryListeners);
+        thread.soon(reconfiguration.retry()::now);
+    }
+
+    @Override
+    public PreparedChange prepareClasses(ClassLoader next) {
+        return PreparedChange.of(() -> thread.soon(reconfiguration.retry()::afterPlugin));
     }
 
     /** Removes a part. */

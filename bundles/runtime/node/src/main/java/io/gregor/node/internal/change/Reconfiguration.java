@@ -107,8 +107,8 @@ final class Reconfiguration {
         values.add(part, role, hasImage);
     }
 
-    void retryListeners() {
-        retry.now();
+    ListenerRetry retry() {
+        return retry;
     }
 
     void remove(NodeReconfigurable part) {

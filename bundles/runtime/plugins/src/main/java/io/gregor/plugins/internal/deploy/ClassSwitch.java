@@ -21,6 +21,8 @@ import java.util.ServiceConfigurationError;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.BundleException;
 import org.slf4j.Logger;
@@ -74,15 +76,17 @@ public final class ClassSwitch {
      * @param all the code of all plugins as it is after the switch, in the order of the search
      * @throws RefusedChangeException if a class is missing in the new version, or cannot be used
      */
-    PreparedChange prepare(PluginBundle next, @Nullable PluginBundle previous, List<PluginCode> all)
+    PreparedChange prepare(List<PluginBundle> next, List<PluginBundle> previous, List<PluginCode> all)
             throws RefusedChangeException {
         ClassLoader loader = new BundleClassLoader(() -> all);
-        List<ConfiguredClass> inUse = previous == null ? List.of() : classesOf(previous.code());
-        if (previous != null && !previous.isFileGone()) {
-            checkLoadable(inUse, loader);
+        for (PluginBundle one : Stream.concat(previous.stream().filter(old -> !old.isFileGone()), next.stream())
+                .toList()) {
+            checkLoadable(classesOf(one.code()), loader);
         }
-        checkLoadable(classesOf(next.code()), loader);
-        PreparedChange instances = instantiate(next.name(), loader);
+        List<ConfiguredClass> inUse =
+                previous.stream().flatMap(one -> classesOf(one.code()).stream()).toList();
+        PreparedChange instances =
+                instantiate(next.stream().map(PluginBundle::name).collect(Collectors.joining(",")), loader);
         return PreparedChanges.inOrder(List.of(instances, PreparedChange.of(() -> warnOfRest(inUse))));
     }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
 /** Puts into {@code deploy/} what trials and rollouts bring, and renames what they take away. Owned by the deployer thread. */
@@ -23,6 +24,7 @@ public final class DeployWriter {
     private final FileArrivals arrivals;
     private final KeptJars kept;
     private final ServingOrder order;
+    private List<PluginBundle> coming = List.of();
 
     DeployWriter(
             Deployment deployment,
@@ -85,9 +87,24 @@ public final class DeployWriter {
         deployment.reconcileWithUnresolved(all);
     }
 
-    /** Refuses a plugin on trial whose classes that the configuration names do not work, and so could not be kept. */
-    public void checkClasses(PluginBundle onTrial) throws RefusedChangeException {
-        selector.prepareClasses(deployment.versionsOf(onTrial.name()), onTrial).undo();
+    /**
+     * Instantiates the classes that the configuration takes from plugins on trial, which are about to be kept together. The caller
+     * commits the result and keeps each, or undoes it, and then calls {@link #endKeeping}.
+     */
+    public PreparedChange beginKeeping(List<PluginBundle> onTrial) throws RefusedChangeException {
+        coming = onTrial;
+        List<PluginBundle> previous = onTrial.stream()
+                .flatMap(one -> Stream.ofNullable(deployment.serving(one.name())))
+                .toList();
+        return deployment.parts().classSwitch().prepare(onTrial, previous, deployment.codeWith(onTrial.get(0)));
+    }
+
+    public void endKeeping() {
+        coming = List.of();
+    }
+
+    List<PluginBundle> coming() {
+        return coming;
     }
 
     /** Lets a copy of the serving version, which was on trial with new values, take that version's place. */

@@ -331,11 +331,14 @@ public final class Deployment {
         return byName.values().stream().flatMap(all -> all.installed().stream()).toList();
     }
 
-    private List<PluginCode> codeWith(PluginBundle next) {
-        return byName.values().stream()
-                .flatMap(all ->
-                        all.name().equals(next.name()) ? Stream.ofNullable(next.code()) : all.installed().stream())
-                .toList();
+    /** The code of all plugins once this version serves, and those that are being kept with it. */
+    List<PluginCode> codeWith(PluginBundle next) {
+        Map<String, List<PluginCode>> code = new TreeMap<>();
+        byName.forEach((name, all) -> code.put(name, all.installed()));
+        Stream.concat(writer.coming().stream(), Stream.of(next))
+                .forEach(one ->
+                        code.put(one.name(), Stream.ofNullable(one.code()).toList()));
+        return code.values().stream().flatMap(List::stream).toList();
     }
 
     public DeployWriter writer() {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
@@ -346,7 +347,8 @@ final class VersionSelector {
 
     /** Instantiates the classes that the configuration takes from a version that is about to serve. */
     PreparedChange prepareClasses(PluginVersions all, PluginBundle next) throws RefusedChangeException {
-        return parts.classSwitch().prepare(next, all.serving(), codeWith.apply(next));
+        return parts.classSwitch()
+                .prepare(List.of(next), Stream.ofNullable(all.serving()).toList(), codeWith.apply(next));
     }
 
     /** Switches all connections atomically to a version that was on trial. It becomes the latest of its name. */

@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.change.EntryContext;
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.plugins.internal.cfg.CfgValues;
 import io.gregor.plugins.internal.cfg.PluginConfigurations;
@@ -22,7 +23,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ final class JointTrial {
     /** The plugins that have started anew, each with the values that it had. */
     private final Map<PluginBundle, CfgValues> restarted = new HashMap<>();
 
+    private @Nullable PreparedChange classes;
     private volatile boolean isCounted;
 
     JointTrial(Trials trials, ReceivedFiles files) {
@@ -178,7 +182,6 @@ final class JointTrial {
             if (!trials.has(trials.start(trial))) {
                 throw new IllegalArgumentException(fault());
             }
-            deployment.writer().checkClasses(trial.plugin());
         }
     }
 
@@ -215,12 +218,25 @@ final class JointTrial {
                 .orElse("");
     }
 
-    /** Writes the files into {@code deploy/}, and lets what was on trial serve for good. */
-    void keep(String who) throws RefusedChangeException, IOException {
+    /** Does what may still refuse the files. A class that the configuration names is instantiated only once, so this comes late. */
+    void secure() throws RefusedChangeException {
         if (!all.stream().allMatch(trials::has)) {
             throw new RefusedChangeException(fault(), "its trial has ended");
         }
+        if (classes == null && !all.isEmpty()) {
+            classes = deployment
+                    .writer()
+                    .beginKeeping(all.stream().map(Trial::plugin).toList());
+        }
+    }
+
+    /** Writes the files into {@code deploy/}, and lets what was on trial serve for good. */
+    void keep(String who) throws RefusedChangeException, IOException {
+        secure();
         files.configure();
+        endClasses(prepared -> {
+            var unused = prepared.commit();
+        });
         restarted.clear();
         for (Trial trial : all) {
             if (copies.contains(trial)) {
@@ -229,11 +245,20 @@ final class JointTrial {
                 trials.keepNow(trial, who);
             }
         }
+        deployment.writer().endKeeping();
         configurations.tryOut(Map.of());
+    }
+
+    private void endClasses(Consumer<PreparedChange> end) {
+        Optional<PreparedChange> prepared = Optional.ofNullable(classes);
+        classes = null;
+        prepared.ifPresent(end);
     }
 
     /** Takes back whatever is still on trial, plugins before their libraries. */
     void end(String who) {
+        endClasses(PreparedChange::undo);
+        deployment.writer().endKeeping();
         for (int i = all.size() - 1; i >= 0; i--) {
             if (trials.has(all.get(i))) {
                 trials.remove(all.get(i).plugin().name(), who, new CompletableFuture<>());

@@ -151,6 +151,7 @@ public final class PluginRollouts implements RolloutKind {
         @Override
         public void secure() {
             deployer.call(() -> {
+                trial.secure();
                 for (ReceivedFile one : files.all()) {
                     Path sent = one.sent();
                     if (sent != null) {

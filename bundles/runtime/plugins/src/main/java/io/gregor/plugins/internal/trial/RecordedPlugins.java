@@ -107,8 +107,9 @@ final class RecordedPlugins implements LocalPlugins {
                         .sorted(Comparator.comparing(one -> !one.isLibrary()))
                         .toList());
                 for (ReceivedFiles files : received) {
+                    List<String> missed = missed(files);
                     files.complete(history.rolledOut(), "");
-                    files.all().forEach(one -> history.rolledOut().forgetPrevious(one.subject()));
+                    missed.forEach(history.rolledOut()::forgetPrevious);
                 }
                 deployment.reconfigurer().poll(trials.shown());
                 return received.stream().map(ReceivedFiles::effect).toList();
@@ -118,6 +119,19 @@ final class RecordedPlugins implements LocalPlugins {
                 }
             }
         });
+    }
+
+    /** The subjects whose last rollout here was another. After a restore it is the same, and its undo still holds. */
+    private List<String> missed(ReceivedFiles files) throws IOException {
+        List<String> missed = new ArrayList<>();
+        for (ReceivedFile one : files.all()) {
+            if (!history.rolledOut()
+                    .lastDigest(one.subject())
+                    .equals(one.change().value(Change.DIGEST))) {
+                missed.add(one.subject());
+            }
+        }
+        return missed;
     }
 
     /** As in the trial, a plugin starts again if its rollout has a new library, or if it imports one that suits it. */

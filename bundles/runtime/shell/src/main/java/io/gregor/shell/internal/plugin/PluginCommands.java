@@ -255,7 +255,7 @@ public final class PluginCommands implements CommandSet {
             requireRemovable(call, name, List.of());
         }
         if (call.has("--cluster")) {
-            return rollouts.run(call, RolloutKind.PLUGIN, Map.of(RolloutKind.REMOVAL, name), call.has("--controllers"));
+            return rollouts.runAtOnce(call, Map.of(RolloutKind.REMOVAL, name), call.has("--controllers"));
         }
         for (String option : List.of("--controllers", "--skip", "--dry-run")) {
             if (call.has(option)) {
