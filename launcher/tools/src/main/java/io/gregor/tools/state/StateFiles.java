@@ -18,7 +18,9 @@ final class StateFiles {
     static final int MAX_FILES = 1_000;
 
     /** No hidden file is one, such as the configuration of a pipeline. */
-    private static final Pattern IN_FOLDER = Pattern.compile("[^.].*\\.(ya?ml|json)");
+    private static final Pattern IN_FOLDER = Pattern.compile("[^.].*\\.(?i:ya?ml|json)");
+
+    private static final Pattern YAML = Pattern.compile("[^.].*\\.(?i:ya?ml)");
 
     private StateFiles() {}
 
@@ -32,7 +34,9 @@ final class StateFiles {
             boolean isFolder = Files.isDirectory(Path.of(argument));
             for (String name : isFolder ? inFolder(argument) : List.of(argument)) {
                 Path path = identity(Path.of(name));
-                if (isFolder && name.endsWith(".json")) {
+                if (isFolder
+                        && !YAML.matcher(String.valueOf(Path.of(name).getFileName()))
+                                .matches()) {
                     maybeSchemas.add(path);
                 }
                 try {
@@ -57,7 +61,28 @@ final class StateFiles {
         if (!unreadable.isEmpty()) {
             throw unreadable.values().iterator().next();
         }
+        arguments.stream()
+                .map(Path::of)
+                .filter(Files::isDirectory)
+                .forEach(folder -> requireNoneBelow(folder, all.keySet()));
         return List.copyOf(all.values());
+    }
+
+    /** A file in a subfolder would be left out in silence, and {@code --prune} would remove what it has. */
+    private static void requireNoneBelow(Path folder, Set<Path> read) {
+        try (Stream<Path> below = Files.walk(folder)) {
+            below.filter(file -> !("/" + folder.relativize(file)).contains("/.") && Files.isRegularFile(file))
+                    .filter(file ->
+                            YAML.matcher(file.getFileName().toString()).matches() && !read.contains(identity(file)))
+                    .findFirst()
+                    .ifPresent(file -> {
+                        throw new IllegalArgumentException(
+                                "file=" + file
+                                        + " is in a subfolder, and would be left out; name its folder too, or name the files one by one");
+                    });
+        } catch (IOException | UncheckedIOException fault) {
+            throw new IllegalArgumentException("folder=" + folder + " cannot be read: " + fault, fault);
+        }
     }
 
     private static Path identity(Path path) {

@@ -202,4 +202,16 @@ class StateFileTest {
                     .doesNotThrowAnyException();
         }
     }
+
+    @Test
+    void aFileInASubfolderIsNotLeftOutInSilence(@TempDir Path teams) throws IOException {
+        Files.writeString(teams.resolve("pay.YAML"), "topics: {}");
+        Path eu = Files.createDirectory(teams.resolve("eu"));
+        Files.writeString(eu.resolve("shop.yml"), "topics: {}");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StateFiles.read(List.of(teams.toString())))
+                .withMessageContaining("shop.yml is in a subfolder");
+        assertThat(StateFiles.read(List.of(teams.toString(), eu.toString()))).hasSize(2);
+    }
 }

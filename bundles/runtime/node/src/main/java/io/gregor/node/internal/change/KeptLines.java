@@ -15,8 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * The lines that the journal keeps. Refusals, clients' changes and the steps of large commands have bounds of their own, so
- * that none of them pushes out a change of an operator. Among clients and steps, the user who has the most loses one first,
- * and the next of them counts the loss in a note. Adding the lines of a file again leads to the same result.
+ * that none of them pushes out a change of an operator. The user who has the most loses one first. Among
+ * clients and steps, the next entry counts the loss in a note. Adding the lines of a file again leads to the same result.
  * Owned by the reconfiguration thread; any thread may read {@link #byNumber}.
  */
 final class KeptLines {
@@ -88,7 +88,7 @@ final class KeptLines {
     }
 
     private void addChange(JournalLine line) {
-        changes.add(ANYBODY, line);
+        changes.add(line.entry().who(), line);
         if (action(line).isEmpty()) {
             return;
         }

@@ -77,6 +77,22 @@ class JournalSharesTest implements Reconfiguration.Scheduler {
     }
 
     @Test
+    void aPipelineThatAppliesManyFilesLosesOnlyItsOwnChanges() throws IOException {
+        add(100, "alice", "shell", Map.of());
+
+        for (int file = 0; file < 60; file++) {
+            add(21, "pipeline", "console", action("file-" + file));
+        }
+
+        assertThat(journal.entries())
+                .filteredOn(entry -> entry.who().equals("alice"))
+                .hasSize(100);
+        assertThat(of("file-0")).isEmpty();
+        assertThat(of("file-59")).hasSize(21);
+        assertSameAfterRestarts();
+    }
+
+    @Test
     void furtherFilesCostOnlyTheStepsOfWhoeverHasTheMost() throws IOException {
         add(1, "alice", "shell", Map.of());
         add(300, "team", "console", action("small"));
@@ -96,7 +112,7 @@ class JournalSharesTest implements Reconfiguration.Scheduler {
     void theStepsOfACommandLeaveWithIt() throws IOException {
         add(100, "pipeline", "shell", action("file"));
 
-        add(KeptLines.CHANGES - 1, "alice", "shell", Map.of());
+        add(KeptLines.CHANGES - 1, "pipeline", "shell", Map.of());
 
         assertThat(of("file")).singleElement().matches(entry -> entry.result().contains("older changes=99"));
         assertSameAfterRestarts();
