@@ -79,7 +79,7 @@ class AdminAndShellLeadToTheSameStateIT {
                 .containsOnlyKeys("/max.connections.per.ip", "1/num.io.threads", "1/queued.max.requests");
     }
 
-    /** Runs first, because it expects an empty journal. */
+    /** Runs first, because it expects a journal with only the creation of three topics. */
     @Test
     @Order(1)
     void journalRecordsChangesAndUndoesThemAlsoAfterARestart() throws Exception {
@@ -88,10 +88,10 @@ class AdminAndShellLeadToTheSameStateIT {
         node.shell("config:set queued.max.requests=100");
         assertThat(node.process().gregorShell("handlers:threads 100").status()).isEqualTo(1);
         assertThat(node.shell("change:list --steps").lines())
-                .anyMatch(isLine("1", "User:ANONYMOUS", "admin", "num\\.io\\.threads", "applied"))
-                .anyMatch(isLine("2", user, "shell", "queued\\.max\\.requests", "applied"))
-                .anyMatch(isLine("3", user, "shell", "num\\.io\\.threads", "refused: .*double.*"));
-        assertThat(node.shell("change:show 1").lines()).anyMatch(line -> line.matches("num\\.io\\.threads +- +12 *"));
+                .anyMatch(isLine("4", "User:ANONYMOUS", "admin", "num\\.io\\.threads", "applied"))
+                .anyMatch(isLine("5", user, "shell", "queued\\.max\\.requests", "applied"))
+                .anyMatch(isLine("6", user, "shell", "num\\.io\\.threads", "refused: .*double.*"));
+        assertThat(node.shell("change:show 4").lines()).anyMatch(line -> line.matches("num\\.io\\.threads +- +12 *"));
 
         node.shell("change:undo --dry-run");
         assertThat(node.value("queued.max.requests")).isEqualTo("100");
@@ -102,8 +102,8 @@ class AdminAndShellLeadToTheSameStateIT {
 
         assertThat(node.value("num.io.threads")).isEqualTo("12");
         assertThat(node.shell("change:list --steps").lines())
-                .anyMatch(isLine("4", user, "shell", "queued\\.max\\.requests", "applied.*"));
-        node.shell("change:undo 1");
+                .anyMatch(isLine("7", user, "shell", "queued\\.max\\.requests", "applied.*"));
+        node.shell("change:undo 4");
         assertThat(node.value("num.io.threads")).isEqualTo("8");
         assertThat(node.stored()).isEmpty();
     }
