@@ -322,4 +322,64 @@ class StateFileIT {
                 .anySatisfy(line -> assertThat(line).contains("applied the file", "steps=2"))
                 .anySatisfy(line -> assertThat(line).contains("set producer_byte_rate=777 for user=meanwhile"));
     }
+
+    private static void shell(String command) {
+        ended(0, node.process().shell(command));
+    }
+
+    @Test
+    @Order(7)
+    void aNarrowedAclIsInPlaceBeforeTheWiderOneGoes() throws IOException {
+        shell("acl:add User:bob READ topic:repl. --prefixed");
+        String file =
+                """
+                scope: {prefix: [repl.]}
+                topics: {repl.new: {}}
+                acls: [{principal: "User:bob", operation: READ, resource: "topic:repl.t"}]
+                """;
+
+        assertThat(ended(0, onNode("state:apply", file, "--prune")))
+                .containsSubsequence("acl:add User:bob READ topic:repl.t", "acl:remove User:bob", "topic:create");
+    }
+
+    @Test
+    @Order(8)
+    void aFileThatWouldLockOutItsOwnApplyIsRefusedWithTheWayOut() throws IOException {
+        ended(0, onNode("state:apply", "topics: {own.t: {transforms: {r: {mask: value.a}}}}"));
+        shell("acl:add User:* ALL topic:own.t");
+        shell("acl:add User:bob ALTER,DESCRIBE cluster");
+        String file = "scope: {prefix: [own.]}\ntopics: {own.t: {transforms: {}}}\nacls: []";
+        String wayOut = "acl:add User:bob DESCRIBE,DESCRIBE_CONFIGS,ALTER_CONFIGS topic:own.t";
+
+        assertThat(ended(1, as("bob", "state:apply", file, "--prune", "--yes"))).contains(wayOut);
+        assertThat(node.process().shell("acl:list own.t").output()).contains("User:*");
+        ended(4, as("admin", "state:diff", file, "--prune"));
+
+        shell(wayOut);
+        ended(0, as("bob", "state:apply", file, "--prune", "--yes"));
+        ended(0, onNode("state:diff", file, "--prune"));
+    }
+
+    @Test
+    @Order(9)
+    void aPrunedListenerClosesBeforeAGrantUnlessAnotherMayReplaceIt() throws IOException {
+        shell("listener:add PARTNER 127.0.0.1:" + GregorProcess.freePort() + " --protocol SSL --set max.connections=9");
+        String file = ended(0, onNode("state:export", ""))
+                .replaceAll("(?m)^(listeners|nodes):\n( .*\n)+", "$1: {}\n")
+                .replace("acls:\n", "acls:\n  - {principal: 'User:*', operation: READ, resource: 'topic:salaries'}\n");
+        String replacing = file.replace(
+                "listeners: {}",
+                "listeners: {NEXT: {address: '127.0.0.1:{%d+node}', protocol: SSL}}"
+                        .formatted(GregorProcess.freePort() - 1));
+
+        assertThat(ended(4, onNode("state:diff", replacing, "--prune")))
+                .containsSubsequence(
+                        "acl:add",
+                        "listener:add NEXT",
+                        "node.listener.partner",
+                        "listener:remove FILED",
+                        "listener=FILED,PARTNER closes only after");
+        assertThat(ended(0, onNode("state:apply", file, "--prune")))
+                .containsSubsequence("listener:remove FILED", "node.listener.partner", "acl:add");
+    }
 }

@@ -80,6 +80,11 @@ public final class AclChanges implements EditKind {
         return AclReview.isOpenWithoutAcls(settings);
     }
 
+    /** Returns the principals to which no ACL applies, under these settings of a node. */
+    public static List<String> superUsers(Map<String, ?> settings) {
+        return AclReview.superUsers(settings);
+    }
+
     /** Begins several runs of {@code acl:add}, or else of {@code acl:remove}. */
     public Batch<?> batch(boolean isAddition) {
         return new Edits(isAddition);

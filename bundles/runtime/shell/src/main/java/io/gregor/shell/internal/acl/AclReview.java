@@ -49,11 +49,15 @@ final class AclReview {
         this.change = change;
         this.before = before;
         after = change.appliedTo(before);
-        superUsers = Stream.of(Objects.toString(settings.get(StandardAuthorizer.SUPER_USERS_CONFIG), "")
+        superUsers = superUsers(settings);
+        isOpenWithoutAcls = isOpenWithoutAcls(settings);
+    }
+
+    static List<String> superUsers(Map<String, ?> settings) {
+        return Stream.of(Objects.toString(settings.get(StandardAuthorizer.SUPER_USERS_CONFIG), "")
                         .split(";"))
                 .map(String::strip)
                 .toList();
-        isOpenWithoutAcls = isOpenWithoutAcls(settings);
     }
 
     static boolean isOpenWithoutAcls(Map<String, ?> settings) {

@@ -43,12 +43,14 @@ import org.apache.kafka.security.authorizer.AclEntry;
  * @param present empty without an authorizer
  * @param syntax that of {@code acl:add}
  * @param user the principal who applies the file, if ACLs decide what it may do
+ * @param rights those of that user, if it may change ACLs and is no super user
  * @param isOpenWithoutAcls whether everyone may use a resource that has no ACL
  */
 record AclsSection(
         Optional<Supplier<Set<AclBinding>>> present,
         Syntax syntax,
         Optional<String> user,
+        Optional<OwnRights> rights,
         Scope scope,
         boolean isOpenWithoutAcls)
         implements Section {
@@ -161,13 +163,26 @@ record AclsSection(
                 named.putIfAbsent(acl, entry);
             }
         }
-        List<AclBindingFilter> added =
-                named.keySet().stream().filter(acl -> !stored.contains(acl)).toList();
-        steps(true, added, this::stageOfAddition, acl -> named.getOrDefault(acl, wanted), plan)
-                .forEach(plan::add);
-        if (plan.prunes()) {
-            prune(stored, named.keySet(), wanted, plan);
+        List<AclBindingFilter> pruned = stored.stream()
+                .filter(acl -> plan.prunes() && isInScope(acl) && !named.containsKey(acl))
+                .toList();
+        Set<AclBindingFilter> staying = new HashSet<>(stored);
+        pruned.forEach(staying::remove);
+        Revocations revocations = new Revocations(staying, named.keySet(), plan.revealing(), isOpenWithoutAcls);
+        Map<AclBindingFilter, Stage> removed =
+                pruned.stream().collect(Collectors.toMap(acl -> acl, acl -> stageOfRemoval(acl, revocations)));
+        Set<AclBindingFilter> urgent = pruned.stream()
+                .filter(acl -> removed.get(acl) == Stage.EARLY_REVOCATIONS)
+                .collect(Collectors.toSet());
+        Map<AclBindingFilter, Stage> added = named.keySet().stream()
+                .filter(acl -> !stored.contains(acl))
+                .collect(Collectors.toMap(acl -> acl, acl -> stageOfAddition(acl, urgent)));
+        Optional<String> obstacle = rights.flatMap(own -> own.obstacle(stored, added, removed, plan));
+        if (obstacle.isPresent()) {
+            throw wanted.wrong(obstacle.get());
         }
+        steps(true, added, acl -> named.getOrDefault(acl, wanted), plan).forEach(plan::add);
+        prune(removed, revocations.losingAll(pruned), wanted, plan);
     }
 
     private static AclBindingFilter opposite(AclBindingFilter acl) {
@@ -181,24 +196,18 @@ record AclsSection(
                         denies(acl) ? AclPermissionType.ALLOW : AclPermissionType.DENY));
     }
 
-    private void prune(Set<AclBindingFilter> stored, Set<AclBindingFilter> named, FileValue origin, Plan plan) {
-        List<AclBindingFilter> removed = stored.stream()
-                .filter(acl -> isInScope(acl) && !named.contains(acl))
-                .toList();
-        Set<AclBindingFilter> staying = new HashSet<>(stored);
-        removed.forEach(staying::remove);
-        Revocations revocations = new Revocations(staying, named, plan.revealing(), isOpenWithoutAcls);
-        Set<String> losing = revocations.losingAll(removed);
-        Function<AclBindingFilter, Stage> stage = acl -> {
-            if (denies(acl)) {
-                return Stage.RULE_REMOVALS;
-            }
-            if (isOfUser(acl)) {
-                return Stage.OWN_RIGHTS;
-            }
-            return revocations.isUrgent(acl) ? Stage.EARLY_REVOCATIONS : Stage.REVOCATIONS;
-        };
-        for (Step step : steps(false, removed, stage, acl -> origin, plan)) {
+    private Stage stageOfRemoval(AclBindingFilter acl, Revocations revocations) {
+        if (denies(acl)) {
+            return Stage.RULE_REMOVALS;
+        }
+        if (isOfUser(acl)) {
+            return Stage.OWN_RIGHTS;
+        }
+        return revocations.isUrgent(acl) ? Stage.EARLY_REVOCATIONS : Stage.REVOCATIONS;
+    }
+
+    private void prune(Map<AclBindingFilter, Stage> removed, Set<String> losing, FileValue origin, Plan plan) {
+        for (Step step : steps(false, removed, acl -> origin, plan)) {
             String principal = step.command().arguments().get(0);
             plan.add(
                     losing.remove(principal)
@@ -257,9 +266,9 @@ record AclsSection(
      * A denial is the first to come. One that takes rights from the applying user comes last, and one that keeps everyone from changing
      * a topic waits for the topics, so that the other steps still run.
      */
-    private Stage stageOfAddition(AclBindingFilter acl) {
+    private Stage stageOfAddition(AclBindingFilter acl, Set<AclBindingFilter> urgent) {
         if (!denies(acl)) {
-            return Stage.GRANTS;
+            return Revocations.isCovered(acl, urgent) ? Stage.EARLY_GRANTS : Stage.GRANTS;
         }
         if (isOfUser(acl)) {
             return Stage.OWN_RIGHTS;
@@ -279,13 +288,12 @@ record AclsSection(
     /** Returns the steps that add or remove these ACLs, in their order. The user's rights on the cluster are the last to go. */
     private List<Step> steps(
             boolean adds,
-            List<AclBindingFilter> acls,
-            Function<AclBindingFilter, Stage> stageOf,
+            Map<AclBindingFilter, Stage> acls,
             Function<AclBindingFilter, FileValue> originOf,
             Plan plan) {
         List<Step> steps = new ArrayList<>();
-        acls.stream()
-                .collect(Collectors.groupingBy(stageOf, TreeMap::new, Collectors.toList()))
+        acls.keySet().stream()
+                .collect(Collectors.groupingBy(acl -> requireNonNull(acls.get(acl)), TreeMap::new, Collectors.toList()))
                 .forEach((stage, own) -> {
                     Map<List<Object>, FileValue> origins = new HashMap<>();
                     own.forEach(acl -> origins.putIfAbsent(List.of(who(acl), resource(acl)), originOf.apply(acl)));
@@ -298,6 +306,7 @@ record AclsSection(
                                             requireNonNull(origins.get(List.of(
                                                     who, command.arguments().get(2)))))
                                     .tentativeIf(stage == Stage.OWN_RIGHTS
+                                            || (!adds && plan.has(Stage.EARLY_GRANTS))
                                             || (stage.compareTo(Stage.GRANTS) > 0 && plan.has(Stage.GRANTS))));
                         }
                     });

@@ -128,6 +128,17 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
         wanted.entrySet().stream()
                 .sorted(Comparator.comparing(one -> stored(one.getKey()).entry().isEmpty()))
                 .forEach(one -> compare(stored(one.getKey()), one.getValue(), closing, plan));
+        if (plan.steps().stream().anyMatch(ListenersSection::mayOpen)) {
+            plan.mayOpenListener();
+        }
+    }
+
+    private static boolean mayOpen(Step step) {
+        return (step.stage() == Stage.LISTENERS || step.stage() == Stage.REMOVALS)
+                && step.command().command().matches("listener:(add|set)|config:unset")
+                && !step.command().arguments().contains("--stepwise")
+                && (step.stage() == Stage.LISTENERS
+                        || step.command().arguments().stream().anyMatch(ListenerLayoutKeys::isOfCluster));
     }
 
     private static boolean isClosed(FileValue wanted) {
@@ -141,8 +152,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
                     ? "listener=" + listener.name()
                             + " closes first, and the one that takes its port may demand less, or fail to open"
                     : "";
-            plan.add(
-                    step(stage, StateStep.of("listener:remove", listener.name()).losing(loss), origin, plan));
+            plan.closing().add(listener.name());
+            plan.add(step(
+                    stage == Stage.LISTENERS ? stage : Stage.CLOSINGS,
+                    StateStep.of("listener:remove", listener.name()).losing(loss),
+                    origin,
+                    plan));
         } else if (survey.lacksBroker()) {
             plan.cannotApply(origin, "listener=" + listener.name() + " is pruned only while all brokers answer");
         } else {
@@ -237,10 +252,12 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
 
     private void close(ClusterListener listener, FileValue wanted, Plan plan) {
         if (listener.entry().isPresent()) {
-            plan.add(step(Stage.REMOVALS, StateStep.of("listener:remove", listener.name()), wanted, plan));
+            plan.closing().add(listener.name());
+            plan.add(step(Stage.CLOSINGS, StateStep.of("listener:remove", listener.name()), wanted, plan));
         } else if (!listener.isDecided()) {
             StateStep command = StateStep.of("config:set", storedKey(listener, ADDRESS) + "=" + REMOVED);
-            plan.add(step(Stage.REMOVALS, command, wanted, plan));
+            plan.closing().add(listener.name());
+            plan.add(step(Stage.CLOSINGS, command, wanted, plan));
         }
     }
 

@@ -75,6 +75,7 @@ record LiveState(Caller caller, List<Section> sections, PluginParts plugins, Top
         if (plan.prunes() && file.get("plugins").isPresent()) {
             findNeededPlugins(file.child(Scope.TOPICS), plan);
         }
+        plan.namedTopics().addAll(file.child(Scope.TOPICS).children().keySet());
         List<PluginParts.Part> parts = plugins.sections(false, names());
         sections.stream().filter(PluginsSection.class::isInstance).forEach(section -> compare(section, file, plan));
         plugins.requireKnown(
@@ -92,6 +93,7 @@ record LiveState(Caller caller, List<Section> sections, PluginParts plugins, Top
                 part.compare("", file, plan, step -> step);
             }
         }
+        plan.closeAfterReplacements();
         if (plan.prunes() && !files.isScoped()) {
             noteMissingSections(file, parts, plan);
         }

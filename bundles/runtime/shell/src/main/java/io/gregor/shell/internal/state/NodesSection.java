@@ -1,7 +1,9 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.api.shell.StateStep;
+import io.gregor.shared.keys.ListenerKey;
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.weakening.Weakening;
 import java.util.LinkedHashMap;
@@ -10,7 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
@@ -103,11 +108,69 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
         boolean waits = plan.has(Stage.LISTENERS)
                 || NodeKeys.waitForPlugin(difference.set().keySet(), plan);
         boolean isHere = node == keys.current().fixed().nodeId();
+        Values.Difference closing = takeClosing(node, difference, plan);
         // A listener of a node goes before the cluster's is pruned, and after the cluster has taken it over.
         NodeKeys.addSteps(difference, plan, command -> new Step(
                         Stage.NODES, weakening(node, reopening(command, own)), wanted)
                 .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
                 .tentativeIf(answers && (waits || plan.steps().stream().anyMatch(earlier -> earlier.node() == node))));
+        NodeKeys.addSteps(closing, plan, command -> new Step(Stage.CLOSINGS, command, wanted)
+                .on(isHere && survey.nodeIds().size() == 1 ? Step.HERE : node)
+                .tentativeIf(answers && waits));
+    }
+
+    /** Takes the keys of the listeners that close out of a difference, unless it also changes another listener, which may replace them. */
+    private Values.Difference takeClosing(int node, Values.Difference all, Plan plan) {
+        List<String> changed =
+                Stream.concat(all.set().keySet().stream(), all.unset().stream()).toList();
+        Set<String> names = changed.stream()
+                .filter(key -> ListenerLayoutKeys.isOfNode(key) && closes(node, key, all))
+                .map(ListenerLayoutKeys::listener)
+                .collect(Collectors.toSet());
+        plan.closing().addAll(names);
+        List<String> ofClosing = changed.stream()
+                .filter(key -> ListenerLayoutKeys.isOfNode(key)
+                        ? names.contains(ListenerLayoutKeys.listener(key))
+                        : all.unset().contains(key)
+                                && ListenerKey.of(key)
+                                        .filter(one ->
+                                                names.contains(one.listener().value()))
+                                        .isPresent())
+                .toList();
+        Values.Difference closing = new Values.Difference(all.from(), new TreeMap<>(), new TreeSet<>(), all.secrets());
+        if (changed.stream().anyMatch(key -> !ofClosing.contains(key) && decidesWhoConnects(key))) {
+            plan.mayOpenListener();
+        }
+        if (!plan.opensListener()) {
+            for (String key : ofClosing) {
+                if (all.unset().remove(key)) {
+                    closing.unset().add(key);
+                } else {
+                    closing.set().put(key, all.set().remove(key));
+                }
+            }
+        }
+        return closing;
+    }
+
+    /** Without its stored listener, a node may get the one of its file or of the cluster. */
+    private boolean closes(int node, String key, Values.Difference difference) {
+        String name = ListenerLayoutKeys.listener(key);
+        return !ClusterListener.of(name, keys.current().ofCluster()).isDecided()
+                && (difference.unset().contains(key)
+                        ? survey.facts(node)
+                                .filter(facts -> facts.listeners().containsKey(name))
+                                .map(Survey.Facts::beneathNode)
+                                .filter(beneath -> !beneath.contains(name))
+                                .isPresent()
+                        : ListenerLayoutKeys.REMOVED.equals(difference.set().get(key)));
+    }
+
+    private static boolean decidesWhoConnects(String key) {
+        return ListenerLayoutKeys.isOfNode(key)
+                || ListenerLayoutKeys.LISTS.contains(key)
+                || (ListenerKey.of(key).isPresent() && !Values.isThreadCount(key))
+                || key.matches("(ssl|sasl)\\..*");
     }
 
     /** A listener that a node stores may replace one of its file, or take that one's port. */
@@ -149,6 +212,6 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
         return closed.isEmpty() || !command.loss().isEmpty()
                 ? command
                 : command.losing(
-                        "listener=" + String.join(",", closed) + " is closed or secured, and may then be open");
+                        "listener=" + String.join(",", closed) + " may then admit clients that it now keeps out");
     }
 }

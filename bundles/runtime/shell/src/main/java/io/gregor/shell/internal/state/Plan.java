@@ -27,6 +27,9 @@ final class Plan {
     private final Map<String, List<String>> needed = new TreeMap<>();
     private final Set<String> kept = new TreeSet<>();
     private final NavigableSet<String> revealing = new TreeSet<>();
+    private final Set<String> namedTopics = new TreeSet<>();
+    private final Set<String> closing = new TreeSet<>();
+    private boolean mayOpenListener;
 
     /** @param options those of {@code state:diff} or {@code state:apply} */
     Plan(ParsedArguments options, boolean isReassigning) {
@@ -110,6 +113,49 @@ final class Plan {
     /** The symbolic names of the plugins that the file lacks, and that stay because they are {@link #needed}. */
     Set<String> kept() {
         return kept;
+    }
+
+    /** The topics that the file names. */
+    Set<String> namedTopics() {
+        return namedTopics;
+    }
+
+    /** The names of the listeners that the steps close, on one node or on all. */
+    Set<String> closing() {
+        return closing;
+    }
+
+    /** Notes that a step may open a listener, or let other clients in on one. */
+    void mayOpenListener() {
+        mayOpenListener = true;
+    }
+
+    boolean opensListener() {
+        return mayOpenListener;
+    }
+
+    /**
+     * Lets the {@link Stage#CLOSINGS} wait if another listener may replace theirs. That one opens only after the pruned ACLs have gone,
+     * and those follow the grants.
+     */
+    void closeAfterReplacements() {
+        if (!mayOpenListener || closing.isEmpty()) {
+            return;
+        }
+        List<Step> waiting = steps.remove(Stage.CLOSINGS);
+        if (waiting != null) {
+            steps.computeIfAbsent(Stage.REMOVALS, stage -> new ArrayList<>())
+                    .addAll(
+                            0,
+                            waiting.stream()
+                                    .map(step -> step.at(Stage.REMOVALS))
+                                    .toList());
+        }
+        if (has(Stage.GRANTS)) {
+            note("listener=" + String.join(",", closing)
+                    + " closes only after the other listeners have changed, so its clients"
+                    + " have the new ACLs until then; to avoid that, apply the listeners first");
+        }
     }
 
     /** The topics that may show more than before, because they are new or their rules change. */

@@ -7,6 +7,8 @@ enum Stage {
     /** The file is compared again after these, because a plugin may bring a section. */
     PLUGINS,
     DENIALS,
+    /** The ACLs that allow a part of what one of the {@link #EARLY_REVOCATIONS} does, and so nothing new. */
+    EARLY_GRANTS,
     /** The ACLs that would let a principal see a new topic, or what a rule uncovers, although the file does not. */
     EARLY_REVOCATIONS,
     /** One that has rules is closed until {@link #OPENINGS}. */
@@ -14,6 +16,8 @@ enum Stage {
     /** A topic gets its own retention before the cluster's default is lowered. */
     TOPICS,
     SETTINGS,
+    /** The listeners that close, unless another may replace them. Their clients are not meant to see what the next steps reveal. */
+    CLOSINGS,
     RULES,
     OPENINGS,
     GRANTS,
@@ -35,7 +39,7 @@ enum Stage {
 
     /** Whether only the dry run of such a command tells what it loses. That may depend on the commands before it. */
     boolean mayLose() {
-        return EnumSet.of(TOPICS, SETTINGS, RULES, NODES, RULE_REMOVALS, REMOVALS)
+        return EnumSet.of(TOPICS, SETTINGS, CLOSINGS, RULES, NODES, RULE_REMOVALS, REMOVALS)
                 .contains(this);
     }
 }

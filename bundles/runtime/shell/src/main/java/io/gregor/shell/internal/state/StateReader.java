@@ -22,6 +22,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -83,6 +86,7 @@ public final class StateReader {
                 authorizations.stream().anyMatch(role -> role.authorizer().isPresent());
         boolean isOpenWithoutAcls =
                 AclChanges.isOpenWithoutAcls(current.fixed().values().originals());
+        List<String> superUsers = AclChanges.superUsers(current.fixed().values().originals());
         Supplier<Set<AclBinding>> acls = () -> ActiveAcls.of(authorizations).matching(AclBindingFilter.ANY);
         return new LiveState(
                 caller,
@@ -106,6 +110,15 @@ public final class StateReader {
                                 Syntax.of(command("acl:add").orElseThrow().spec()),
                                 caller.context()
                                         .map(context -> context.principal().toString()),
+                                caller.context()
+                                        .filter(context -> !superUsers.contains(
+                                                        context.principal().toString())
+                                                && caller.may(
+                                                        AclOperation.ALTER,
+                                                        ResourceType.CLUSTER,
+                                                        Resource.CLUSTER_NAME))
+                                        .map(context -> new OwnRights(
+                                                context.principal(), context.clientAddress(), isOpenWithoutAcls)),
                                 scopes.apply(Scope.ACLS),
                                 isOpenWithoutAcls),
                         new QuotasSection(image.clientQuotas())),

@@ -59,6 +59,10 @@ record Step(
         return new Step(stage, command, origin, next, node, secrets, trial, warnings);
     }
 
+    Step at(Stage next) {
+        return new Step(next, command, origin, check, node, secrets, trial, warnings);
+    }
+
     Step on(int nodeId) {
         return new Step(stage, command, origin, check, nodeId, secrets, trial, warnings);
     }

@@ -39,6 +39,7 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
      * @param ownListeners the listeners that it would have without the cluster's
      * @param listeners those that it should have, by name
      * @param waiting the names of those that cannot open
+     * @param beneathNode the listeners that it would have without those that it has stored singly; null from release 0.4
      */
     record Facts(
             Map<String, String> plugins,
@@ -47,7 +48,8 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
             Map<String, String> ownLists,
             List<String> ownListeners,
             Map<String, ListenerEntry> listeners,
-            List<String> waiting) {
+            List<String> waiting,
+            @Nullable List<String> beneathNode) {
         static Facts of(
                 Map<String, String> plugins,
                 List<ClusterPlugins.Entry> recorded,
@@ -66,7 +68,8 @@ record Survey(List<ClusterNode> nodes, Map<Integer, Facts> answers, Map<Integer,
                     lists,
                     List.copyOf(layout.beneathCluster().names()),
                     listeners,
-                    waiting);
+                    waiting,
+                    List.copyOf(layout.beneathNode().names()));
         }
 
         Stream<ClusterPlugins.Entry> entries() {

@@ -180,6 +180,7 @@ class PluginsSectionTest {
                 Map.of(),
                 List.of(),
                 Map.of(),
+                List.of(),
                 List.of());
     }
 }

@@ -9,6 +9,7 @@ import io.gregor.shell.internal.acl.AclCommands;
 import io.gregor.shell.internal.command.CommandSpecs;
 import io.gregor.shell.internal.command.Syntax;
 import io.gregor.shell.internal.output.Json;
+import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.image.ClientQuotaImage;
 import org.apache.kafka.image.ClientQuotasImage;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,8 @@ class SectionsTest {
                 Optional.of(() -> Set.of(present)),
                 syntax(AclCommands.class, "acl:add"),
                 Optional.of("User:deploy"),
+                Optional.of(
+                        new OwnRights(new KafkaPrincipal("User", "deploy"), InetAddress.getLoopbackAddress(), false)),
                 scope,
                 false);
     }
@@ -175,6 +179,55 @@ class SectionsTest {
                         "acl:remove User:other READ topic:shop.orders");
     }
 
+    private static AclBinding allow(String principal, AclOperation operation, String topic, PatternType type) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, topic, type),
+                new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "User:bob, READ, LITERAL, READ, false, GRANTS",
+        "User:bob, READ, PREFIXED, READ, false, EARLY_GRANTS",
+        "User:bob, READ, PREFIXED, DESCRIBE, false, EARLY_GRANTS",
+        "User:bob, ALL, PREFIXED, WRITE, true, EARLY_GRANTS",
+        "User:*, READ, PREFIXED, READ, true, EARLY_GRANTS",
+        "User:bob, READ, PREFIXED, WRITE, false, GRANTS",
+        "User:ann, READ, PREFIXED, READ, false, GRANTS"
+    })
+    void anAclThatAllowsNothingNewComesBeforeTheEarlyRemoval(
+            String principal, AclOperation had, PatternType type, String gets, boolean isPrefixed, Stage stage) {
+        Plan plan = plan("--prune");
+        plan.revealing().add("a");
+
+        acls(allow(principal, had, "a", type))
+                .compare(
+                        file("[{'principal': 'User:bob', 'operation': '%s', 'resource': 'topic:a.t', 'prefixed': %s}]"
+                                .formatted(gets, isPrefixed)),
+                        plan);
+
+        assertThat(plan.steps()).map(Step::stage).containsExactlyInAnyOrder(stage, Stage.EARLY_REVOCATIONS);
+    }
+
+    @Test
+    void aFileThatTakesARightWhichItsApplyStillNeedsIsRefused() {
+        Plan plan = plan("--prune");
+        plan.namedTopics().add("a");
+        plan.revealing().add("a");
+        plan.add(new Step(Stage.RULE_REMOVALS, StateStep.of("transform:unset", "a"), file("{}")));
+        AclBinding ofAll = allow("User:*", AclOperation.ALL, "a", PatternType.LITERAL);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> acls(ofAll).compare(file("[]"), plan))
+                .withMessageEndingWith("acl:add User:deploy DESCRIBE,DESCRIBE_CONFIGS,ALTER_CONFIGS topic:a");
+
+        acls(ofAll, allow("User:deploy", AclOperation.ALL, "a", PatternType.LITERAL))
+                .compare(file("[]"), plan);
+        assertThat(lines(plan))
+                .containsExactly(
+                        "acl:remove 'User:*' ALL topic:a", "transform:unset a", "acl:remove User:deploy ALL topic:a !");
+    }
+
     @Test
     void aScopePrunesItsOwnAclsAndWarnsOfWhoeverHasNoneLeft() {
         Plan plan = plan("--prune");
@@ -267,6 +320,7 @@ class SectionsTest {
                 Map.of(),
                 List.of(),
                 Map.of("USERS", new ListenerEntry("SASL_SSL", ":9094", "")),
+                List.of(),
                 List.of());
 
         assertThat(facts.weakening(Set.of("OPEN", "USERS"), "9095", "SSL"))
