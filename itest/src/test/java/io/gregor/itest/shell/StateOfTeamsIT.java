@@ -54,7 +54,7 @@ class StateOfTeamsIT {
         Files.writeString(folder.resolve("ca.pem"), TestStores.pem(TestCertificates.authority()));
         Files.writeString(folder.resolve("password"), "secret");
         String users = ".plain.sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required"
-                + " user_pay=secret user_shop=secret user_ship=secret user_admin=secret user_reviewer=secret;";
+                + " user_pay=secret user_shop=secret user_ship=secret user_admin=secret user_reviewer=secret user_maker=secret;";
         node = SecuredNode.startWithAuthorizer(
                 Files.createDirectory(folder.resolve("home")),
                 "gregor.http.listeners=https://127.0.0.1:" + httpsPort,
@@ -171,7 +171,11 @@ class StateOfTeamsIT {
         String back = as(team, 0, "state:apply " + first + " --prune --yes");
         String export = as(team, 0, "state:export --prefix " + team + ".");
 
-        assertThat(created).containsSubsequence(".people --closed", "value.ssn", "topic:unset " + team + ".people");
+        assertThat(created)
+                .containsSubsequence(
+                        ".people --set retention.ms=604800000 --closed",
+                        "value.ssn",
+                        "topic:unset " + team + ".people");
         assertThat(drift).contains("topic:unset " + team + ".events cleanup.policy");
         assertThat(changed).contains("value.iban", "704800000");
         assertThat(export)
@@ -233,7 +237,7 @@ class StateOfTeamsIT {
                         "quota:set",
                         "it is not checked",
                         "this user may not run",
-                        "# commands=7")
+                        "# commands=6")
                 .doesNotContain("refused");
         assertThat(as("reviewer", 1, "state:diff bad.yaml")).contains("refused: file=bad.yaml line=3", "refused=1");
         assertThat(as("reviewer", 1, "state:diff teams good.yaml"))
@@ -275,5 +279,64 @@ class StateOfTeamsIT {
         shell("change:undo " + (last - 3));
 
         assertThat(shell("quota:list")).contains("user=two").doesNotContain("user=one");
+    }
+
+    @Test
+    @Order(7)
+    void theSetsAndUnsetsOfATopicAreOneChangeWithOneUndo() throws IOException {
+        shell("topic:create pay.mixed --set cleanup.policy=compact --set retention.ms=1000");
+        write(
+                "mixed.yaml",
+                "{scope: {prefix: [pay.mixed]}, topics: {pay.mixed: {settings: {cleanup.policy: delete}}}}");
+
+        assertThat(as("pay", 0, "state:apply mixed.yaml --prune --yes"))
+                .contains("[1/1] topic:set pay.mixed cleanup.policy=delete --unset retention.ms");
+
+        assertThat(shell("topic:list pay.mixed")).contains("policy=delete").doesNotContain("retention.ms");
+        String next = shell("topic:set pay.events flush.ms=5000");
+        shell("change:undo " + (Long.parseLong(next.replaceFirst("(?s).*change:undo (\\d+).*", "$1")) - 2));
+        assertThat(shell("topic:list pay.mixed")).contains("cleanup.policy=compact retention.ms=1000");
+        assertThat(as("pay", 1, "topic:set pay.mixed retention.ms=1 --unset retention.ms"))
+                .contains("both set and unset");
+    }
+
+    @Test
+    @Order(8)
+    void aTopicsChangeWaitsIfItsUnsetLiftsAProtectionOrGetsANewDefault() throws IOException {
+        shell("topic:create wait.isr --set min.insync.replicas=2");
+        shell("topic:create wait.kept --set retention.ms=1000");
+        String file =
+                """
+                settings: {log.retention.ms: 999999999}
+                topics:
+                  wait.isr: {settings: {flush.ms: 1}}
+                  wait.kept: {settings: {flush.ms: 1}}
+                """;
+        write("wait.yaml", file);
+        write("unsafe.yaml", file.replace("flush.ms: 1", "retention.ms: -1"));
+
+        assertThat(here(4, "state:diff wait.yaml --prune"))
+                .containsSubsequence(
+                        "config:set log.retention.ms",
+                        "topic:set wait.isr flush.ms=1 --unset min.insync.replicas",
+                        "falls from 2 to 1",
+                        "topic:set wait.kept flush.ms=1 --unset retention.ms");
+        assertThat(here(1, "state:apply unsafe.yaml --prune --yes")).contains("inherit the new default");
+    }
+
+    @Test
+    @Order(9)
+    void theRightToCreateATopicIncludesKafkasSettingsButNotThoseOfPlugins() throws IOException {
+        shell("acl:add User:maker CREATE,DESCRIBE,DESCRIBE_CONFIGS topic:made. --prefixed");
+        write("made.yaml", "topics: {made.log: {settings: {cleanup.policy: compact}}}");
+        write("ruled.yaml", "topics: {made.ruled: {settings: {plugin.some.key: 1}}}");
+
+        assertThat(as("maker", 0, "state:apply made.yaml"))
+                .contains("[1/1] topic:create made.log --set cleanup.policy=compact");
+
+        assertThat(as("maker", 1, "state:apply ruled.yaml")).contains("nothing was changed", "ALTER_CONFIGS");
+        assertThat(as("maker", 1, "topic:create made.ruled --set plugin.some.key=1"))
+                .contains("ALTER_CONFIGS");
+        assertThat(shell("topic:list made.")).contains("cleanup.policy=compact").doesNotContain("made.ruled");
     }
 }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -60,8 +61,7 @@ public final class BatchedSteps {
         }
         return OF_SETTINGS.contains(command.command())
                 ? step.stage() != Stage.RULE_REMOVALS
-                        && command.arguments().stream()
-                                .skip(1)
+                        && Stream.concat(command.arguments().stream().skip(1), command.options().stream())
                                 .noneMatch(word -> PluginTopicChanges.isOwn(word.split("=", 2)[0]))
                 : OTHERS.contains(command.command());
     }

@@ -69,6 +69,16 @@ final class Plan {
         return Stream.of(stages).anyMatch(steps::containsKey);
     }
 
+    /** Whether a step so far sets or deletes this key of the cluster or of a node. */
+    boolean changesSetting(String key) {
+        return Stream.of(Stage.SETTINGS, Stage.NODES, Stage.REMOVALS)
+                .flatMap(stage -> steps.getOrDefault(stage, List.of()).stream())
+                .map(Step::command)
+                .filter(command -> command.command().startsWith("config:"))
+                .flatMap(command -> command.arguments().stream())
+                .anyMatch(word -> word.equals(key) || word.startsWith(key + "="));
+    }
+
     /** The steps in the order in which they run. */
     List<Step> steps() {
         return steps.values().stream().flatMap(List::stream).toList();

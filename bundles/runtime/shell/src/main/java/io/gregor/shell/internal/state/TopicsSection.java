@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -25,6 +26,7 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
+import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
 import org.apache.kafka.storage.internals.log.LogConfig;
 
 /** The topics with their settings, and with the sections that plugins add. Owned by the thread that runs the command. */
@@ -171,41 +173,33 @@ final class TopicsSection implements Section {
         Values.Difference difference = difference(name, wanted.child(SETTINGS), plan);
         boolean setsKeyOfPlugin = difference.set().keySet().stream().anyMatch(PluginTopicConfigs::isOfPlugin);
         boolean waits = plan.has(Stage.PLUGINS) && setsKeyOfPlugin;
-        // The route of topic:create takes no settings.
-        boolean isSetAtOnce = isNew && keys.caller().isOwnUser();
+        // Over HTTP, the keys of plugins follow the creation, because no plugin is asked for a user who only compares.
+        Predicate<String> isSetAtOnce =
+                key -> isNew && (keys.caller().isOwnUser() || !PluginTopicConfigs.isOfPlugin(key));
         // A rule may need the one before it, as a mask needs the contract's schema.
         AtomicBoolean hasRule = new AtomicBoolean();
         parts.forEach(part -> part.compare(name, wanted, plan, step -> step.tentativeIf(hasRule.getAndSet(true))
                 .onNewSubjectIf(isNew)));
         // A broker that ignores guards would serve it all the same, and no rule can guard it then.
         boolean closes = isNew
-                && (hasRule.get() || (setsKeyOfPlugin && !isSetAtOnce))
+                && (hasRule.get() || !difference.set().keySet().stream().allMatch(isSetAtOnce))
                 && GregorNodes.brokersWithoutGuards(image.cluster()).isEmpty();
         if (present == null) {
             StateStep create = creating(name, wanted)
-                    .with("--set", difference.pairs(key -> isSetAtOnce))
+                    .with("--set", difference.pairs(isSetAtOnce))
                     .with("--closed", closes);
             plan.add(new Step(Stage.NEW_TOPICS, create, wanted)
                     .hiding(difference.secrets())
                     .tentativeIf(waits));
+            // Without the right, its dry run is refused before the topic is looked for, and so before any change.
+            difference
+                    .setting(isSetAtOnce.negate(), "topic:set", name)
+                    .ifPresent(command -> plan.add(new Step(Stage.TOPICS, command.losing(""), wanted)
+                            .hiding(difference.secrets())
+                            .onNewSubjectIf(keys.caller().may(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, name))));
         } else {
-            resize(present, wanted, !difference.set().isEmpty(), plan);
+            alter(present, wanted, difference, waits, plan);
         }
-        // The settings of a new topic are checked as if it were created with them.
-        Optional<StateStep> trial = isNew && !isSetAtOnce
-                ? Optional.of(creating(name, wanted).with("--set", difference.pairs(kafkasKeys::contains)))
-                : Optional.empty();
-        difference
-                .setting(key -> !isSetAtOnce, "topic:set", name)
-                .ifPresent(command -> plan.add(new Step(Stage.TOPICS, isNew ? command.losing("") : command, wanted)
-                        .hiding(difference.secrets())
-                        .tentativeIf(waits)
-                        .onNewSubjectIf(isNew)
-                        .tried(trial)));
-        difference
-                .unsetting(key -> true, "topic:unset", name)
-                .ifPresent(command -> plan.add(new Step(Stage.REMOVALS, command, wanted)
-                        .tentativeIf(!difference.set().isEmpty())));
         boolean opens = closes || isClosed(name);
         if (opens) {
             plan.add(new Step(Stage.OPENINGS, StateStep.of("topic:unset", name, PluginTopicConfigs.CLOSED), wanted)
@@ -214,6 +208,48 @@ final class TopicsSection implements Section {
         if (isNew || opens || hasRule.get() || setsKeyOfPlugin) {
             plan.revealing().add(name);
         }
+    }
+
+    /**
+     * Kafka's keys change in one step, because a mix of old and new values may delete records that both ends keep. A
+     * plugin's key may protect the topic, so it is set before the grants and deleted after the revocations.
+     */
+    private void alter(TopicImage topic, FileValue wanted, Values.Difference difference, boolean waits, Plan plan) {
+        String name = topic.name();
+        Predicate<String> ofPlugin = PluginTopicConfigs::isOfPlugin;
+        Predicate<String> ofKafka = ofPlugin.negate();
+        boolean isLate = difference
+                .unsetting(ofKafka, "topic:unset", name)
+                .filter(removal -> difference.pairs(ofKafka).isEmpty()
+                        || !removal.loss().isEmpty()
+                        || difference.unset().stream().anyMatch(key -> changesDefault(key, plan)))
+                .isPresent();
+        Predicate<String> late = ofKafka.and(key -> isLate);
+        difference.set().keySet().stream()
+                .filter(late.and(key -> !difference.from().stored().containsKey(key)))
+                .filter(key -> key.equals(TopicConfig.CLEANUP_POLICY_CONFIG) || key.contains("retention."))
+                .filter(key -> changesDefault(key, plan))
+                .findFirst()
+                .ifPresent(key -> {
+                    throw wanted.wrong(
+                            "it would inherit the new default of key=" + key + " until its own settings change,"
+                                    + " and could lose records; first give it its present value with topic:set");
+                });
+        Optional<StateStep> first = difference.ofTopic(name, late.negate(), ofKafka.and(late.negate()));
+        // min.insync.replicas falls before the replicas, and rises after them.
+        difference
+                .ofTopic(name, late, ofPlugin.or(late))
+                .ifPresent(command -> plan.add(new Step(Stage.REMOVALS, command, wanted)
+                        .hiding(difference.secrets())
+                        .tentativeIf(first.isPresent())));
+        resize(topic, wanted, !difference.set().isEmpty(), plan);
+        first.ifPresent(command -> plan.add(new Step(Stage.TOPICS, command, wanted)
+                .hiding(difference.secrets())
+                .tentativeIf(waits)));
+    }
+
+    private static boolean changesDefault(String key, Plan plan) {
+        return plan.changesSetting(ServerTopicConfigSynonyms.TOPIC_CONFIG_SYNONYMS.getOrDefault(key, key));
     }
 
     private static StateStep creating(String name, FileValue wanted) {

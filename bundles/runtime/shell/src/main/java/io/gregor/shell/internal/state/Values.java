@@ -72,6 +72,15 @@ record Values(
             return command(command, first, keys, keys.stream());
         }
 
+        /** Returns the one command that sets some keys of a topic and deletes others; empty if there are none of either. */
+        Optional<StateStep> ofTopic(String topic, Predicate<String> isSet, Predicate<String> isUnset) {
+            List<String> deleted = unset.stream().filter(isUnset).toList();
+            Stream<String> keys = Stream.concat(set.keySet().stream().filter(isSet), deleted.stream());
+            return command("topic:set", new String[] {topic}, pairs(isSet), keys)
+                    .map(command -> command.with("--unset", deleted))
+                    .or(() -> unsetting(isUnset, "topic:unset", topic));
+        }
+
         private Optional<StateStep> command(String name, String[] first, List<String> rest, Stream<String> keys) {
             if (rest.isEmpty()) {
                 return Optional.empty();

@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -125,6 +124,11 @@ public final class TopicChanges implements SettingChanges, EditKind {
         editor.note(
                 caller,
                 new Subjects(Map.of(subject, Integer.toString(before)), Map.of(subject, Integer.toString(after))));
+    }
+
+    Details set(Caller caller, ParsedArguments words) {
+        Function<MetadataImage, TopicChange> plan = image -> based(TopicConfigs.setting(image, words), image);
+        return make(caller, words.word(0), plan, words.has("--dry-run")).result();
     }
 
     Details apply(Caller caller, TopicChange change, boolean isDryRun) {
@@ -236,7 +240,7 @@ public final class TopicChanges implements SettingChanges, EditKind {
             caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
             Topics.find(image, topic, OptionalInt.empty());
             TopicChange change = isSetting
-                    ? new TopicChange(topic, new TreeMap<>(words.pairs(words.from(1))))
+                    ? TopicConfigs.setting(image, words)
                     : TopicConfigs.unsetting(image, topic, words.from(1));
             if (publicKeys.isEmpty()) {
                 publicKeys.addAll(publicKeys(topic));

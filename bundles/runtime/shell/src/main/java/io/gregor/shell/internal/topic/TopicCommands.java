@@ -15,7 +15,6 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.TreeMap;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
@@ -77,7 +76,7 @@ public final class TopicCommands implements CommandSet {
             },
             example = "topic:create orders --partitions 6 --set retention.ms=86400000",
             console = Need.NAMED,
-            httpOptions = {"--dry-run", "--partitions", "--replication-factor", "--closed"},
+            httpOptions = {"--dry-run", "--partitions", "--replication-factor", "--set", "--closed"},
             auditedWords = 1)
     @JsonNames("topic partitions replicationFactor dryRun message")
     public Details create(Invocation call) {
@@ -179,6 +178,7 @@ public final class TopicCommands implements CommandSet {
             arguments = {
                 "TOPIC: a topic that exists",
                 "KEY=VALUE...: a topic setting of Kafka or of a plugin",
+                "[--unset KEY]...: a setting to delete in the same change",
                 "[--dry-run]: validates the change without applying it"
             },
             example = "topic:set orders retention.ms=86400000",
@@ -187,14 +187,11 @@ public final class TopicCommands implements CommandSet {
                     `change:undo` restores the previous values. To set a `filter.*` key although the cluster has Apache
                     Kafka brokers, which run no filters, add `gregor.force=true`.""",
             console = Need.NAMED,
-            httpOptions = "--dry-run",
+            httpOptions = {"--dry-run", "--unset"},
             auditedWords = 1)
     @JsonNames(Subjects.JSON)
     public Details set(Invocation call) {
-        return changes.apply(
-                call.caller(),
-                new TopicChange(call.word(0), new TreeMap<>(call.pairs(call.from(1)))),
-                call.has("--dry-run"));
+        return changes.set(call.caller(), call);
     }
 
     @Command(

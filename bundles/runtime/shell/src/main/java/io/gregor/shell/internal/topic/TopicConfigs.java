@@ -9,6 +9,7 @@ import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.brokers.BrokerCalls;
+import io.gregor.shell.internal.command.ParsedArguments;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.StatusException;
 import io.gregor.shell.internal.output.Table;
@@ -105,6 +106,19 @@ public record TopicConfigs(BrokerCalls calls, int brokerId) {
                 .filter(one -> !one.getValue().equals(SecretKeys.HIDDEN))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    /** The change that the words of {@code topic:set} describe. */
+    static TopicChange setting(MetadataImage image, ParsedArguments words) {
+        String topic = words.word(0);
+        Map<String, @Nullable String> values = new TreeMap<>(words.pairs(words.from(1)));
+        for (String key :
+                unsetting(image, topic, words.values("--unset")).values().keySet()) {
+            if (values.put(key, null) != null) {
+                throw new IllegalArgumentException("key=" + Printable.of(key) + " is both set and unset, give it once");
+            }
+        }
+        return new TopicChange(topic, values);
     }
 
     /** The change that deletes keys which are set. */

@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.topic;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.topics.PluginTopicChanges;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shell.internal.batch.Batch;
 import io.gregor.shell.internal.brokers.BrokerCalls;
@@ -51,8 +52,12 @@ public final class TopicCreations {
         }
         Map<String, String> config = words.pairs(words.values("--set"));
         if (words.has("--closed")) {
-            caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
             config.put(PluginTopicConfigs.CLOSED, "true");
+        }
+        // As in Kafka, the right to create a topic includes Kafka's settings. A plugin's are judged with the broker as
+        // their user.
+        if (config.keySet().stream().anyMatch(PluginTopicChanges::isOwn)) {
+            caller.require(AclOperation.ALTER_CONFIGS, ResourceType.TOPIC, topic);
         }
         return new Topics.Wanted(
                 topic,
