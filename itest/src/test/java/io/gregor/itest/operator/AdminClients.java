@@ -2,12 +2,9 @@ package io.gregor.itest.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Waits;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +34,6 @@ import org.apache.kafka.common.resource.ResourceType;
  * journal, with the principal. Some are undone by their id, which must restore what the shell showed before.
  */
 final class AdminClients {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> NAMES = List.of("tool-a", "tool-b");
 
     private final Site site;
@@ -172,17 +168,6 @@ final class AdminClients {
     }
 
     private static List<JsonNode> entries(Node node) {
-        String output =
-                node.ask("change:list --steps -o json source=admin keys~tool-").output();
-        try {
-            return JSON.readTree(output.lines()
-                            .filter(line -> line.startsWith("["))
-                            .findFirst()
-                            .orElseThrow(() -> new AssertionError(output)))
-                    .valueStream()
-                    .toList();
-        } catch (JsonProcessingException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return node.rows("change:list --steps source=admin keys~tool-");
     }
 }

@@ -23,6 +23,11 @@ final class Dice {
         return random.nextInt(100) < share;
     }
 
+    /** Draws a number from 1 to this one. */
+    int upTo(int most) {
+        return 1 + random.nextInt(most);
+    }
+
     <T> T pick(Collection<T> choices) {
         return List.copyOf(choices).get(random.nextInt(choices.size()));
     }

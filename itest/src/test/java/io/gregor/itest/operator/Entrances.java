@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.operator.users.ClientKind;
 import io.gregor.itest.security.TestCertificates;
 import io.gregor.itest.security.TestKey;
 import io.gregor.itest.security.TestStores;

@@ -35,7 +35,7 @@ record FileEdits(Site site, Changes changes) implements Subject {
                         2,
                         Pools.HANDLERS,
                         2)));
-        site.script().add("printf '%s\\n' " + String.join(" ", write(node)) + " >" + node.file());
+        site.script().add("printf '%s\\n' '" + String.join("' '", write(node)) + "' >" + node.file());
     }
 
     private void editListener(Node node) {

@@ -2,12 +2,10 @@ package io.gregor.itest.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Waits;
-import java.io.UncheckedIOException;
+import io.gregor.itest.operator.users.Secrets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +26,6 @@ import org.apache.kafka.common.config.ConfigResource;
  */
 final class Masks implements AutoCloseable {
     static final List<String> PLUGINS = List.of("contracts", "transforms");
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final List<String> MASKS = List.of(
             "--mask card",
             "--mask ssn",
@@ -76,22 +73,18 @@ final class Masks implements AutoCloseable {
     /** All nodes must be running. */
     void prepare() {
         Node node = site.nodes().get(0);
-        site.nodes().forEach(each -> PLUGINS.forEach(plugin -> require(each, "plugin:enable " + plugin)));
-        require(node, "config:set --cluster transforms.hash.key=a-key-of-the-operator");
+        site.nodes().forEach(each -> PLUGINS.forEach(plugin -> each.require("plugin:enable " + plugin)));
+        node.require("config:set --cluster transforms.hash.key=a-key-of-the-operator");
         String bootstrap =
                 site.nodes().stream().map(one -> Node.HOST + ":" + one.port()).collect(Collectors.joining(","));
         topics.addAll(List.of(new Secrets(bootstrap, "json", false), new Secrets(bootstrap, "avro", true)));
         for (Secrets secrets : topics) {
-            require(
-                    node,
-                    "topic:create " + secrets.topic() + " --partitions 1 --replication-factor "
-                            + site.nodes().size());
+            node.require("topic:create " + secrets.topic() + " --partitions 1 --replication-factor "
+                    + site.nodes().size());
             awaitAgreement(secrets.topic());
-            require(
-                    node,
-                    "contract:set " + secrets.topic() + STRICT + " --mode dead-letter"
-                            + (secrets.isAvro() ? schema("card", "ssn") : ""));
-            require(node, "transform:set " + secrets.topic() + " a --mask card");
+            node.require("contract:set " + secrets.topic() + STRICT + " --mode dead-letter"
+                    + (secrets.isAvro() ? schema("card", "ssn") : ""));
+            node.require("transform:set " + secrets.topic() + " a --mask card");
             awaitAgreement(secrets.topic());
             awaitAgreement(secrets.topic() + ".dead-letters");
         }
@@ -211,8 +204,8 @@ final class Masks implements AutoCloseable {
     private void replay(Node node, Secrets secrets) {
         if (site.down().isEmpty()) {
             change(node, secrets, "contract:set " + secrets.topic() + " --rule true");
-            String output = require(
-                    node, "contract:replay -o json " + secrets.topic() + (dice.oneIn(2) ? " --transform-again" : ""));
+            String output = node.require(
+                    "contract:replay -o json " + secrets.topic() + (dice.oneIn(2) ? " --transform-again" : ""));
             site.script().count(output.contains("\"sent\":0") ? "empty replays" : "replays");
             assertThat(secrets.uncovered()).as("what the replay has uncovered").allMatch(secrets::isOpen);
             change(node, secrets, "contract:set " + secrets.topic() + STRICT);
@@ -221,18 +214,8 @@ final class Masks implements AutoCloseable {
 
     /** The last change of a topic or its dead letters, in the journals of the running nodes. */
     private static Optional<JsonNode> newest(Node node, Secrets secrets) {
-        try {
-            return JSON.readTree(node.ask("change:list --steps --top 1 -o json 'keys~topic/" + secrets.topic() + "'")
-                            .output()
-                            .lines()
-                            .filter(line -> line.startsWith("["))
-                            .findFirst()
-                            .orElseThrow())
-                    .valueStream()
-                    .findFirst();
-        } catch (JsonProcessingException malformed) {
-            throw new UncheckedIOException(malformed);
-        }
+        return node.rows("change:list --steps --top 1 'keys~topic/" + secrets.topic() + "'").stream()
+                .findFirst();
     }
 
     private void awaitAgreement(String topic) {
@@ -241,12 +224,6 @@ final class Masks implements AutoCloseable {
                         .distinct())
                 .singleElement()
                 .matches(settings -> settings.status() == 0));
-    }
-
-    private static String require(Node node, String command) {
-        Finished result = node.shell(command);
-        assertThat(result.status()).as(result.output()).isZero();
-        return result.output();
     }
 
     @Override

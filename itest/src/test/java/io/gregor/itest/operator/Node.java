@@ -2,6 +2,8 @@ package io.gregor.itest.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
@@ -26,6 +28,7 @@ import org.apache.kafka.common.utils.Utils;
 final class Node {
     static final String HOST = "127.0.0.1";
 
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Program GREGOR =
             Program.gregor(GregorProcess.DISTRIBUTION).shortLived();
 
@@ -149,8 +152,40 @@ final class Node {
 
     /** Runs a command of a step. */
     Finished shell(String command) {
-        script.add("gregor shell --home %s \"%s\"".formatted(this, command.replace("\"", "\\\"")));
+        script.add(typed(command));
         return ask(command);
+    }
+
+    /** Returns a command as it is typed in bash. */
+    String typed(String command) {
+        return "gregor shell --home %s \"%s\"".formatted(this, command.replace("\"", "\\\""));
+    }
+
+    /** Returns the arguments that {@code gregor shell} makes of a state file, so that a command needs no process. Values must be texts. */
+    static String stateFile(String name, Map<String, ?> content) {
+        return name + " --content '" + JSON.valueToTree(content) + "'";
+    }
+
+    /** Runs a command of a step that must be accepted, and returns its output. */
+    String require(String command) {
+        Finished result = shell(command);
+        assertThat(result.status()).as(result.output()).isZero();
+        return result.output();
+    }
+
+    /** Returns the rows that a command of a check lists. */
+    List<JsonNode> rows(String command) {
+        String output = ask(command + " -o json").output();
+        try {
+            return JSON.readTree(output.lines()
+                            .filter(line -> line.startsWith("["))
+                            .findFirst()
+                            .orElseThrow(() -> new AssertionError(output)))
+                    .valueStream()
+                    .toList();
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        }
     }
 
     /** Runs a command of a check, which the script leaves out. */

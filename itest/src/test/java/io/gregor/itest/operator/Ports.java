@@ -18,7 +18,7 @@ final class Ports implements AutoCloseable {
 
     Ports(int nodes) {
         bases = Stream.generate(() -> reserveRow(nodes))
-                .limit(2 + FOR_LISTENERS)
+                .limit(3 + FOR_LISTENERS)
                 .toList();
     }
 
@@ -41,9 +41,14 @@ final class Ports implements AutoCloseable {
         return bases.get(1) + nodeId;
     }
 
+    /** The port on which users log in. Its listener never changes. */
+    int users(int nodeId) {
+        return bases.get(2) + nodeId;
+    }
+
     /** The base ports of the operator's listeners. They are few, so that one listener often gets another's former port. */
     List<Integer> bases() {
-        return bases.subList(2, bases.size());
+        return bases.subList(3, bases.size());
     }
 
     @Override

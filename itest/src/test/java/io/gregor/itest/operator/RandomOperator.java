@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 final class RandomOperator implements AutoCloseable {
     private static final int STEPS_PER_REPORT = 50;
     private static final int CLIENT_PERCENT = Integer.getInteger("gregor.operator.clients", 15);
+    private static final int STOP_PERCENT = Integer.getInteger("gregor.operator.stops", 4);
+    private static final int PAIR_PERCENT = Integer.getInteger("gregor.operator.pairs", 4);
 
     private final long seed;
     private final boolean hasPlugins;
@@ -25,6 +27,8 @@ final class RandomOperator implements AutoCloseable {
     private final int filePercent;
     private final StateFiles stateFiles;
     private final AdminClients clients;
+    private final StoppedApplies stops;
+    private final CommandPairs pairs;
     private final Site site;
     private final Machines machines;
     private final FileEdits files;
@@ -61,6 +65,8 @@ final class RandomOperator implements AutoCloseable {
         masks = new Masks(site, new Dice(Long.rotateLeft(seed, Integer.SIZE)));
         stateFiles = new StateFiles(site, changes, open, new Dice(seed * seed), this::follow);
         clients = new AdminClients(site, new Dice(31 * seed + 1));
+        stops = new StoppedApplies(site, new Dice(37 * seed + 2), () -> check(false));
+        pairs = new CommandPairs(site, new Dice(41 * seed + 3));
         if (hasPlugins) {
             subjects.add(new ServedPlugins(plugins));
         }
@@ -89,7 +95,13 @@ final class RandomOperator implements AutoCloseable {
             while (number < steps) {
                 // Masks and plugins have dice of their own, so the other steps of a seed are the same with them and
                 // without.
-                if (!site.running().isEmpty() && masks.dice().inPercent(maskPercent)) {
+                if (maskPercent > 0 && site.down().isEmpty() && stops.dice().inPercent(STOP_PERCENT)) {
+                    take(lots(stops.steps().stream()), stops.dice(), ++number);
+                } else if (entrances == null
+                        && site.down().isEmpty()
+                        && pairs.dice().inPercent(PAIR_PERCENT)) {
+                    take(lots(pairs.steps().stream()), pairs.dice(), ++number);
+                } else if (!site.running().isEmpty() && masks.dice().inPercent(maskPercent)) {
                     take(lots(masks.steps().stream()), masks.dice(), ++number);
                 } else if (site.down().isEmpty() && stateFiles.dice().inPercent(filePercent)) {
                     take(lots(stateFiles.steps().stream()), stateFiles.dice(), ++number);
@@ -176,7 +188,7 @@ final class RandomOperator implements AutoCloseable {
 
                 step=%d has failed: %s
 
-                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d -Dgregor.operator.clients=%d
+                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d -Dgregor.operator.clients=%d -Dgregor.operator.stops=%d -Dgregor.operator.pairs=%d
                 """
                 .formatted(
                         site.script().text(),
@@ -189,7 +201,9 @@ final class RandomOperator implements AutoCloseable {
                         hasPlugins,
                         maskPercent,
                         filePercent,
-                        CLIENT_PERCENT);
+                        CLIENT_PERCENT,
+                        STOP_PERCENT,
+                        PAIR_PERCENT);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gregor.itest.operator;
 
+import io.gregor.itest.operator.users.Readers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 /** Turns the model of a node's file into its lines. */
 final class ServerProperties {
     static final String INTER_BROKER = "INTERNAL";
+    private static final String USERS = "USERS";
 
     private ServerProperties() {}
 
@@ -16,10 +18,12 @@ final class ServerProperties {
         List<String> lines = common(site, node, "broker,controller");
         lines.addAll(List.of(
                 "listeners=" + listeners(site, node, file),
-                "listener.security.protocol.map=CONTROLLER:PLAINTEXT," + INTER_BROKER + ":PLAINTEXT"
-                        + entries(file, listener -> ":" + listener.protocol())));
+                "listener.security.protocol.map=CONTROLLER:PLAINTEXT," + INTER_BROKER + ":PLAINTEXT," + USERS
+                        + ":SASL_PLAINTEXT" + entries(file, listener -> ":" + listener.protocol()),
+                Listener.key(USERS, "sasl.enabled.mechanisms=PLAIN"),
+                Listener.key(USERS, "plain.sasl.jaas.config=" + Readers.jaasConfig())));
         if (!file.listeners().values().stream().allMatch(Listener::isAdvertisedAsBound)) {
-            lines.add("advertised.listeners=" + interBroker(node)
+            lines.add("advertised.listeners=" + interBroker(node) + "," + users(site, node)
                     + entries(file, listener -> "://" + listener.advertised(node)));
         }
         file.written().forEach((key, value) -> {
@@ -61,12 +65,16 @@ final class ServerProperties {
 
     /** The whole value of {@code listeners} for these settings. */
     static String listeners(Site site, Node node, Layers layers) {
-        return interBroker(node) + ",CONTROLLER://" + controller(site, node)
+        return interBroker(node) + "," + users(site, node) + ",CONTROLLER://" + controller(site, node)
                 + entries(layers, listener -> "://" + listener.address(node));
     }
 
     private static String interBroker(Node node) {
         return INTER_BROKER + "://" + Node.HOST + ":" + node.port();
+    }
+
+    private static String users(Site site, Node node) {
+        return USERS + "://" + Node.HOST + ":" + site.ports().users(node.id());
     }
 
     private static String controller(Site site, Node node) {

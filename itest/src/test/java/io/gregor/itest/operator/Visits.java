@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.Background;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.operator.users.ClientKind;
 import io.gregor.itest.security.JavaLogin;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package io.gregor.itest.operator;
+package io.gregor.itest.operator.users;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Plants secrets in one topic, and finds out which of them a consumer gets. Each secret is unique, as in {@code card-open-17}. */
-final class Secrets implements AutoCloseable {
+public final class Secrets implements AutoCloseable {
     private static final Pattern SECRET = Pattern.compile("(card|ssn)-(open|top)-(\\d+);");
     private static final int READ_OFFSETS = 100;
 
@@ -36,7 +36,7 @@ final class Secrets implements AutoCloseable {
     private Set<String> openKinds = Set.of("card-open", "card-top", "ssn-open", "ssn-top");
     private int serial;
 
-    Secrets(String bootstrap, String topic, boolean isAvro) {
+    public Secrets(String bootstrap, String topic, boolean isAvro) {
         this.topic = topic;
         this.isAvro = isAvro;
         producer = new KafkaProducer<>(
@@ -47,22 +47,22 @@ final class Secrets implements AutoCloseable {
                 new StringDeserializer());
     }
 
-    String topic() {
+    public String topic() {
         return topic;
     }
 
-    boolean isAvro() {
+    public boolean isAvro() {
         return isAvro;
     }
 
     /** Sends a record that a contract may make a dead letter. */
-    void plantSuspect(String level) {
+    public void plantSuspect(String level) {
         send(level, true);
         seen = read();
     }
 
     /** Returns the stored secrets that were hidden at the last look and are not now, and the kinds that new records now show. */
-    Set<String> uncovered() {
+    public Set<String> uncovered() {
         Set<String> found = new TreeSet<>(read());
         found.removeAll(seen);
         probes.clear();
@@ -80,7 +80,7 @@ final class Secrets implements AutoCloseable {
     }
 
     /** Whether a new record shows such a secret too. */
-    boolean isOpen(String secret) {
+    public boolean isOpen(String secret) {
         return openKinds.contains(kind(secret));
     }
 

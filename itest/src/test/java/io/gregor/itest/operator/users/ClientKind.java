@@ -1,4 +1,4 @@
-package io.gregor.itest.operator;
+package io.gregor.itest.operator.users;
 
 import static io.gregor.itest.security.JavaLogin.presenting;
 import static io.gregor.itest.security.JavaLogin.sasl;
@@ -16,10 +16,10 @@ import java.util.Map;
  *
  * @param stays whether it keeps a connection open; otherwise it comes and goes like a job
  */
-record ClientKind(String id, boolean stays, Map<String, Object> settings) {
-    static final String PASSWORD = "of-the-clients";
+public record ClientKind(String id, boolean stays, Map<String, Object> settings) {
+    public static final String PASSWORD = "of-the-clients";
 
-    static List<ClientKind> all() {
+    public static List<ClientKind> all() {
         Map<String, Object> first = trusting(TestCertificates.authority());
         Map<String, Object> both = trusting(TestCertificates.authority(), TestCertificates.otherAuthority());
         Map<String, Object> ofFirst = presenting(TestCertificates.client("ann"));
