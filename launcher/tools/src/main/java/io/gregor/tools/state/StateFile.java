@@ -29,11 +29,14 @@ final class StateFile {
     /** A path in these sections means a file on the nodes, or nothing. */
     private static final Set<String> WITHOUT_FILES = Set.of("settings", "listeners", "nodes", "acls", "quotas");
 
+    private static final Set<String> WITH_FILES = Set.of("topics", "plugins", "guardrails");
+
     private final String name;
     private final StringBuilder json = new StringBuilder();
     private final Map<String, String> files = new TreeMap<>();
     private int line = 1;
     private int values;
+    private boolean hasSection;
 
     private StateFile(String name) {
         this.name = name;
@@ -45,6 +48,7 @@ final class StateFile {
         Node whole = YamlReader.read(name, file.text());
         file.write(whole, 0);
         for (Node.Entry section : whole.entries()) {
+            file.hasSection |= WITHOUT_FILES.contains(section.key()) || WITH_FILES.contains(section.key());
             if (section.key().equals("plugins")) {
                 section.value().entries().forEach(plugin -> file.addDigest(plugin.value()));
             } else if (!WITHOUT_FILES.contains(section.key())) {
@@ -77,6 +81,11 @@ final class StateFile {
 
     String name() {
         return name;
+    }
+
+    /** Whether it has a section of Gregor or of a shipped plugin. */
+    boolean hasSection() {
+        return hasSection;
     }
 
     /** The schemas, plugins and libraries that it names. */

@@ -2,6 +2,7 @@ package io.gregor.tools.state;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -70,10 +71,9 @@ final class StateFiles {
 
     /** A file in a subfolder would be left out in silence, and {@code --prune} would remove what it has. */
     private static void requireNoneBelow(Path folder, Set<Path> read) {
-        try (Stream<Path> below = Files.walk(folder)) {
+        try (Stream<Path> below = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
             below.filter(file -> !("/" + folder.relativize(file)).contains("/.") && Files.isRegularFile(file))
-                    .filter(file ->
-                            YAML.matcher(file.getFileName().toString()).matches() && !read.contains(identity(file)))
+                    .filter(file -> !read.contains(identity(file)) && isStateFile(file))
                     .findFirst()
                     .ifPresent(file -> {
                         throw new IllegalArgumentException(
@@ -85,8 +85,27 @@ final class StateFiles {
         }
     }
 
+    /** JSON may also be a schema or a sample, so its keys decide. */
+    private static boolean isStateFile(Path file) {
+        String name = String.valueOf(file.getFileName());
+        try {
+            return YAML.matcher(name).matches()
+                    || (IN_FOLDER.matcher(name).matches()
+                            && StateFile.read(file.toString()).hasSection());
+        } catch (IllegalArgumentException otherKind) {
+            return false;
+        }
+    }
+
+    /** Follows links in the folder's path. A link to a file is a file of its own, because its schemas lie beside the link. */
     private static Path identity(Path path) {
-        return path.toAbsolutePath().normalize();
+        Path absolute = path.toAbsolutePath();
+        try {
+            Path folder = absolute.getParent();
+            return folder == null ? absolute : folder.toRealPath().resolve(absolute.getFileName());
+        } catch (IOException missing) {
+            return absolute.normalize();
+        }
     }
 
     private static List<String> inFolder(String folder) {

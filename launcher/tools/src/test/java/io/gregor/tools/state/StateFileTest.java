@@ -214,4 +214,22 @@ class StateFileTest {
                 .withMessageContaining("shop.yml is in a subfolder");
         assertThat(StateFiles.read(List.of(teams.toString(), eu.toString()))).hasSize(2);
     }
+
+    @Test
+    void aStateFileBehindALinkOrInJsonIsNotLeftOut(@TempDir Path root) throws IOException {
+        Path teams = Files.createDirectory(root.resolve("teams"));
+        Path eu = Files.createDirectory(root.resolve("eu"));
+        Files.writeString(teams.resolve("pay.yaml"), "topics: {pay: {}}");
+        Files.writeString(eu.resolve("unused-schema.json"), "{\"type\": \"object\"}");
+        Files.createSymbolicLink(teams.resolve("linked"), eu);
+        assertThat(StateFiles.read(List.of(teams.toString()))).hasSize(1);
+
+        Files.delete(eu.resolve("unused-schema.json"));
+        Files.writeString(eu.resolve("shop.json"), "{\"topics\": {\"shop\": {}}}");
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StateFiles.read(List.of(teams.toString())))
+                .withMessageContaining("shop.json is in a subfolder");
+        assertThat(StateFiles.read(List.of(teams.toString(), eu.toString()))).hasSize(2);
+    }
 }
