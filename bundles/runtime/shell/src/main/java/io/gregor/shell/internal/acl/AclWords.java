@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.acl;
 
 import io.gregor.shared.security.AclHosts;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.command.ParsedArguments;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -9,6 +10,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
@@ -37,12 +40,18 @@ public record AclWords(ParsedArguments words) {
                     ResourceType.TOPIC, List.of(AclOperation.READ, AclOperation.DESCRIBE),
                     ResourceType.GROUP, List.of(AclOperation.READ)));
 
+    /** A space, an invisible character or a typographic quote at either end, as a word processor or a chat leaves it. */
+    private static final Pattern PASTED =
+            Pattern.compile("^[\\p{Z}\\p{C}\\p{Pi}\\p{Pf}\u201e]|[\\p{Z}\\p{C}\\p{Pi}\\p{Pf}]\\z");
+
     /** The ACLs to add. One that could never match a request is refused. */
     public List<AclBinding> toAdd() {
         String principal = words.word(0);
         require(
                 principal.matches("[^:\\s]+:.+") && !principal.matches("(user|USER):.*"),
                 "principal=" + principal + " must have its type, as in User:alice; User:* is everyone");
+        requirePlain("principal", principal);
+        requirePlain("principal", principal.substring(principal.indexOf(':') + 1));
         hosts().forEach(host -> require(
                 Hosts.within(host).isPresent(),
                 "host=" + host + " must be an IP address, a range such as 10.0.0.0/8, or *"));
@@ -92,12 +101,22 @@ public record AclWords(ParsedArguments words) {
             return;
         }
         require(!name.isEmpty(), "resource=" + resource.resourceType() + " needs a name after the colon, or * for all");
+        requirePlain("name", name);
         require(
                 !name.endsWith("*"),
                 "name=" + name + " is no pattern; give a prefix without * and --prefixed, or * alone for all");
         require(
                 resource.resourceType() != ResourceType.TOPIC || name.matches(Topic.LEGAL_CHARS + "+"),
                 "name=" + name + " can fit no topic: a name has only letters, digits, '.', '_' and '-'");
+    }
+
+    private static void requirePlain(String key, String name) {
+        Matcher found = PASTED.matcher(name);
+        if (found.find()) {
+            throw new IllegalArgumentException(
+                    "%s=%s would match nothing, because it has the character U+%04X at one end; delete that"
+                            .formatted(key, Printable.of(name), found.group().codePointAt(0)));
+        }
     }
 
     private List<ResourcePattern> resources() {

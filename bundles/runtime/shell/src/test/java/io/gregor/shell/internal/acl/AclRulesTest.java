@@ -39,6 +39,10 @@ class AclRulesTest {
     @ParameterizedTest
     @CsvSource({
         "alice READ topic:t, principal=alice must have its type",
+        "\u201cUser:eve\u201d READ topic:t --deny, principal=\u201cUser:eve\u201d would match nothing",
+        "User:eve\u00a0 READ topic:t --deny, principal=User:eve",
+        "User:\u200beve READ topic:t --deny, principal=",
+        "User:eve READ group:g\u00a0 --deny, name=g",
         "User:a LOOK topic:t, operation=look must be",
         "User:a ANY topic:t, operation=ANY must be one of",
         "User:a WRITE group:g, operation=WRITE must be one of",
