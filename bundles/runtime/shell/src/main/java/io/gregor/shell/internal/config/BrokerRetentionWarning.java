@@ -1,5 +1,7 @@
 package io.gregor.shell.internal.config;
 
+import static io.gregor.shell.internal.config.RetentionDefaults.changed;
+
 import io.gregor.internal.change.LiveConfig.JournalEntry;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
@@ -62,6 +64,14 @@ public record BrokerRetentionWarning(CurrentSettings current, @Nullable Metadata
                 .flatMap(id -> RetentionWarning.of(values, stored, topicDefaults(id)).stream())
                 .limit(1)
                 .toList();
+    }
+
+    /** Returns a course that begins with the present settings of all brokers. */
+    public RetentionCourse course() {
+        Map<Integer, RetentionDefaults> present = new HashMap<>();
+        return new RetentionCourse(
+                image == null ? Set.of() : image.cluster().brokers().keySet(),
+                id -> present.computeIfAbsent(id, first -> defaults(id, UNCHANGED, UNCHANGED, UNCHANGED)));
     }
 
     /** This node's defaults stand in for those of a broker whose values come from a config provider. */
@@ -189,11 +199,5 @@ public record BrokerRetentionWarning(CurrentSettings current, @Nullable Metadata
 
     private boolean isThisNode(int brokerId) {
         return brokerId == current.now().nodeId();
-    }
-
-    private static Map<String, String> changed(Map<String, String> stored, Map<String, @Nullable String> values) {
-        Map<String, String> changed = new HashMap<>(stored);
-        values.forEach((key, value) -> changed.compute(key, (same, previous) -> value));
-        return changed;
     }
 }

@@ -13,6 +13,7 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.rollout.RolloutCommands;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.osgi.service.component.annotations.Activate;
@@ -41,6 +42,7 @@ public final class ConfigCommands implements CommandSet {
             help = "changes settings of the running node; if one value is refused, none is applied",
             arguments = {
                 "KEY=VALUE...: a setting; put it in single quotes if it has spaces or one of ; | & < > $ # [ { \\",
+                "[--unset KEY]...: a dynamic value to delete in the same change",
                 "[--cluster]: changes the cluster default instead of this node's value",
                 ChangeSubmitter.STEPWISE + "config:set num.replica.fetchers=8 --stepwise",
                 ListenerChanges.SKIP,
@@ -52,12 +54,10 @@ public final class ConfigCommands implements CommandSet {
                     To make the node read a listener's key store or a config provider's reference again, set the key to
                     the value that it already has. See docs/reference/shell.md#commands-that-change-settings.""",
             console = Need.ALTER_CONFIGS,
-            httpOptions = {"--dry-run", "--cluster", "--stepwise", "--skip"})
+            httpOptions = {"--dry-run", "--cluster", "--stepwise", "--skip", "--unset"})
     @JsonNames(JSON)
     public Details set(Invocation call) {
-        ConfigEdit edit = new ConfigEdit(changes.current(), ListenerChanges.scope(call));
-        call.pairs(call.from(0)).forEach(edit::set);
-        return apply(call, edit);
+        return change(call, call.pairs(call.from(0)), call.values("--unset"));
     }
 
     @Command(
@@ -75,10 +75,18 @@ public final class ConfigCommands implements CommandSet {
             httpOptions = {"--dry-run", "--cluster", "--stepwise", "--skip"})
     @JsonNames(JSON)
     public Details unset(Invocation call) {
+        return change(call, Map.of(), call.from(0));
+    }
+
+    private Details change(Invocation call, Map<String, String> values, List<String> deleted) {
         Scope scope = ListenerChanges.scope(call);
         CurrentSettings current = changes.current();
         ConfigEdit edit = new ConfigEdit(current, scope);
-        for (String key : call.from(0)) {
+        values.forEach(edit::set);
+        for (String key : deleted) {
+            if (values.containsKey(key)) {
+                throw new IllegalArgumentException("key=" + key + " is both set and unset, give it once");
+            }
             if (!current.stored(scope).containsKey(key)) {
                 throw new IllegalArgumentException("key=" + key + " has no dynamic value "
                         + (scope == Scope.NODE ? "for this node" : "for all nodes") + ", config:show " + key
@@ -86,7 +94,8 @@ public final class ConfigCommands implements CommandSet {
             }
             edit.delete(key);
         }
-        return apply(call, edit);
+        List<String> warnings = changes.retentionWarning().ofChange(scope, edit.values());
+        return changes.apply(call, edit).withWarnings(warnings).losing(warnings);
     }
 
     @Command(
@@ -135,10 +144,5 @@ public final class ConfigCommands implements CommandSet {
             details = "See docs/operate/rollout.md.")
     public Details rollout(Invocation call) {
         return rollouts.run(call, RolloutKind.SETTINGS, call.pairs(call.from(0)), true);
-    }
-
-    private Details apply(Invocation call, ConfigEdit edit) {
-        List<String> warnings = changes.retentionWarning().ofChange(ListenerChanges.scope(call), edit.values());
-        return changes.apply(call, edit).withWarnings(warnings).losing(warnings);
     }
 }

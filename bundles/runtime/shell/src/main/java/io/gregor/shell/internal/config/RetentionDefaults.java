@@ -10,6 +10,7 @@ import java.util.Set;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.server.config.ConfigSynonym;
 import org.apache.kafka.server.config.ServerTopicConfigSynonyms;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of one broker, read as the defaults of a topic's {@link Retention}. Immutable.
@@ -41,6 +42,18 @@ record RetentionDefaults(List<Map<String, String>> layers) {
                             one -> values.put(key, one.value().orElse(replaced.contains(key) ? mildest : strictest)));
         }
         return values;
+    }
+
+    /** Returns the settings after a change of the broker's own values and of the cluster's; null deletes one. */
+    RetentionDefaults with(Map<String, @Nullable String> ofNode, Map<String, @Nullable String> ofCluster) {
+        return new RetentionDefaults(
+                List.of(changed(layers.get(0), ofNode), changed(layers.get(1), ofCluster), layers.get(2)));
+    }
+
+    static Map<String, String> changed(Map<String, String> stored, Map<String, @Nullable String> values) {
+        Map<String, String> changed = new HashMap<>(stored);
+        values.forEach((key, value) -> changed.compute(key, (same, previous) -> value));
+        return changed;
     }
 
     /** Whether all values are known. */

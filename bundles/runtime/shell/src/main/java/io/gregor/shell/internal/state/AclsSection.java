@@ -171,18 +171,44 @@ record AclsSection(
         Revocations revocations = new Revocations(staying, named.keySet(), plan.revealing(), isOpenWithoutAcls);
         Map<AclBindingFilter, Stage> removed =
                 pruned.stream().collect(Collectors.toMap(acl -> acl, acl -> stageOfRemoval(acl, revocations)));
-        Set<AclBindingFilter> urgent = pruned.stream()
-                .filter(acl -> removed.get(acl) == Stage.EARLY_REVOCATIONS)
-                .collect(Collectors.toSet());
         Map<AclBindingFilter, Stage> added = named.keySet().stream()
                 .filter(acl -> !stored.contains(acl))
-                .collect(Collectors.toMap(acl -> acl, acl -> stageOfAddition(acl, urgent)));
+                .collect(Collectors.toMap(acl -> acl, this::stageOfAddition));
+        Set<AclBindingFilter> interim = overlaps(added.keySet(), removed);
+        interim.removeAll(stored);
+        interim.forEach(acl -> added.put(acl, Stage.EARLY_GRANTS));
+        interim.removeAll(named.keySet());
         Optional<String> obstacle = rights.flatMap(own -> own.obstacle(stored, added, removed, plan));
         if (obstacle.isPresent()) {
             throw wanted.wrong(obstacle.get());
         }
         steps(true, added, acl -> named.getOrDefault(acl, wanted), plan).forEach(plan::add);
         prune(removed, revocations.losingAll(pruned), wanted, plan);
+        removeInterim(interim, wanted, plan);
+    }
+
+    private static Set<AclBindingFilter> overlaps(Set<AclBindingFilter> added, Map<AclBindingFilter, Stage> removed) {
+        AclOverlaps overlaps = new AclOverlaps(removed.keySet().stream()
+                .filter(acl -> removed.get(acl) == Stage.EARLY_REVOCATIONS)
+                .toList());
+        return added.stream()
+                .filter(acl -> !denies(acl))
+                .flatMap(acl -> overlaps.of(acl).stream())
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** These ACLs are in neither the cluster nor the file, and only serve until the file's own have come. */
+    private void removeInterim(Set<AclBindingFilter> interim, FileValue origin, Plan plan) {
+        steps(
+                        false,
+                        interim.stream().collect(Collectors.toMap(acl -> acl, acl -> Stage.REVOCATIONS)),
+                        acl -> origin,
+                        plan)
+                .forEach(step -> plan.add(step.with(Step.Check.IMPOSSIBLE)));
+        if (!interim.isEmpty()) {
+            plan.note("acls=" + interim.size() + " are added and removed again, so that clients keep working while"
+                    + " their ACLs are replaced");
+        }
     }
 
     private static AclBindingFilter opposite(AclBindingFilter acl) {
@@ -266,9 +292,9 @@ record AclsSection(
      * A denial is the first to come. One that takes rights from the applying user comes last, and one that keeps everyone from changing
      * a topic waits for the topics, so that the other steps still run.
      */
-    private Stage stageOfAddition(AclBindingFilter acl, Set<AclBindingFilter> urgent) {
+    private Stage stageOfAddition(AclBindingFilter acl) {
         if (!denies(acl)) {
-            return Revocations.isCovered(acl, urgent) ? Stage.EARLY_GRANTS : Stage.GRANTS;
+            return Stage.GRANTS;
         }
         if (isOfUser(acl)) {
             return Stage.OWN_RIGHTS;

@@ -9,6 +9,7 @@ import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.secrets.SecretValues;
 import io.gregor.shell.internal.command.Caller;
 import io.gregor.shell.internal.config.CurrentSettings;
+import io.gregor.shell.internal.config.RetentionCourse;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -94,16 +95,19 @@ record NodeKeys(CurrentSettings current, Predicate<String> isOwned, Caller calle
     }
 
     /**
-     * Adds the commands for a difference. Thread counts get commands of their own, which go in steps.
+     * Adds the commands for a difference. Thread counts get commands of their own, which go in steps. The defaults
+     * of the retention change in one command, because a mix of old and new values may delete records.
      *
      * @param step makes a step of a command that sets keys, or that {@linkplain StateStep#isRemoval deletes} them
      */
     static void addSteps(Values.Difference difference, Plan plan, Function<StateStep, Step> step) {
+        boolean setsRetention = difference.set().keySet().stream().anyMatch(RetentionCourse::isDefault);
+        Predicate<String> isUnsetAtOnce = key -> setsRetention && RetentionCourse.isDefault(key);
         for (boolean isStepwise : List.of(false, true)) {
             Predicate<String> isOfKind = key -> Values.isThreadCount(key) == isStepwise;
             Stream.concat(
-                            difference.setting(isOfKind, "config:set").stream(),
-                            difference.unsetting(isOfKind, "config:unset").stream()
+                            difference.setting(isOfKind, isOfKind.and(isUnsetAtOnce), "config:set").stream(),
+                            difference.unsetting(isOfKind.and(isUnsetAtOnce.negate()), "config:unset").stream()
                                     .map(StateStep::asRemoval))
                     .map(command -> step.apply(command.with("--stepwise", isStepwise)))
                     .forEach(one -> plan.add(one.hiding(difference.secrets())));

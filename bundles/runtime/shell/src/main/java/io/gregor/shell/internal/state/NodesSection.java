@@ -6,6 +6,8 @@ import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.weakening.Weakening;
+import io.gregor.shell.internal.config.RetentionCourse;
+import io.gregor.shell.internal.topic.TopicChange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +24,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.image.MetadataImage;
 
 /** The settings of single nodes, among them the listeners that one node has stored. Immutable. */
-record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implements Section {
+record NodesSection(NodeKeys keys, Survey survey, MetadataImage image, RetentionCourse retention) implements Section {
     private static final String SETTINGS = "settings";
 
     @Override
@@ -91,6 +93,14 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
                                 () -> plan.cannotApply(typed, unknown(node)));
             }
         }
+        // The section of the topics judges those that it names.
+        for (String topic : image.topics().topicsByName().keySet()) {
+            Map<String, String> own = TopicChange.stored(image, topic);
+            if (!plan.namedTopics().contains(topic) && !retention.keepsRecords(own, own, true)) {
+                throw wanted.wrong("topics would lose records between the changes of the cluster's and of a node's"
+                        + " retention; first apply the change that keeps more");
+            }
+        }
     }
 
     private void compare(int node, Map<String, String> own, FileValue wanted, Plan plan) {
@@ -105,6 +115,7 @@ record NodesSection(NodeKeys keys, Survey survey, MetadataImage image) implement
                             + " is skipped, and only it can change its settings; apply the file again when it is back");
             return;
         }
+        retention.changesNode(node, difference.changes(RetentionCourse::isDefault));
         boolean waits = plan.has(Stage.LISTENERS)
                 || NodeKeys.waitForPlugin(difference.set().keySet(), plan);
         boolean isHere = node == keys.current().fixed().nodeId();

@@ -83,25 +83,7 @@ final class Revocations {
     }
 
     private boolean staysAllowed(AccessControlEntryFilter entry, String topic) {
-        return isCovered(entry, AclCheck.patternsOf(ResourceType.TOPIC, topic), afterwards);
-    }
-
-    /** Whether one of these ACLs on topics allows all that an ACL allows. */
-    static boolean isCovered(AclBindingFilter acl, Set<AclBindingFilter> others) {
-        ResourcePatternFilter on = acl.patternFilter();
-        // The literal name of a prefix is only one of its topics.
-        Stream<ResourcePattern> wider = AclCheck.patternsOf(on.resourceType(), on.name())
-                .filter(pattern -> on.patternType() == PatternType.LITERAL
-                        || pattern.patternType() == PatternType.PREFIXED
-                        || pattern.name().equals(ResourcePattern.WILDCARD_RESOURCE));
-        return isCovered(acl.entryFilter(), wider, others);
-    }
-
-    private static boolean isCovered(
-            AccessControlEntryFilter entry, Stream<ResourcePattern> patterns, Set<AclBindingFilter> others) {
-        List<AclOperation> operations = entry.operation() == AclOperation.DESCRIBE
-                ? List.of(AclOperation.DESCRIBE, AclOperation.READ, AclOperation.WRITE, AclOperation.ALL)
-                : List.of(entry.operation(), AclOperation.ALL);
+        List<AclOperation> operations = List.of(entry.operation(), AclOperation.ALL);
         List<AccessControlEntryFilter> covering = new ArrayList<>();
         for (String principal : List.of(entry.principal(), AclEntry.WILDCARD_PRINCIPAL_STRING)) {
             for (String host : List.of(entry.host(), AclEntry.WILDCARD_HOST)) {
@@ -110,7 +92,7 @@ final class Revocations {
                 }
             }
         }
-        return patterns.anyMatch(pattern ->
-                covering.stream().anyMatch(one -> others.contains(new AclBindingFilter(pattern.toFilter(), one))));
+        return AclCheck.patternsOf(ResourceType.TOPIC, topic).anyMatch(pattern -> covering.stream()
+                .anyMatch(one -> afterwards.contains(new AclBindingFilter(pattern.toFilter(), one))));
     }
 }

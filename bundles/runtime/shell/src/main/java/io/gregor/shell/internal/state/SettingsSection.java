@@ -1,6 +1,7 @@
 package io.gregor.shell.internal.state;
 
 import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shell.internal.config.RetentionCourse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -12,7 +13,8 @@ import org.apache.kafka.common.config.TopicConfig;
  *
  * @param needsMinIsr whether the controller demands a default for {@code min.insync.replicas}. It then sets one by itself
  */
-record SettingsSection(NodeKeys keys, PluginParts plugins, boolean needsMinIsr) implements Section {
+record SettingsSection(NodeKeys keys, PluginParts plugins, RetentionCourse retention, boolean needsMinIsr)
+        implements Section {
     private static final String MIN_ISR = TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
     @Override
@@ -57,6 +59,7 @@ record SettingsSection(NodeKeys keys, PluginParts plugins, boolean needsMinIsr) 
         if (needsMinIsr && difference.unset().remove(MIN_ISR) && !minIsrOfFile().equals(stored.get(MIN_ISR))) {
             difference.set().put(MIN_ISR, minIsrOfFile());
         }
+        retention.changesCluster(difference.changes(RetentionCourse::isDefault));
         boolean waits = NodeKeys.waitForPlugin(difference.set().keySet(), plan);
         NodeKeys.addSteps(difference, plan, command -> new Step(
                         command.isRemoval() ? Stage.REMOVALS : Stage.SETTINGS, command.with("--cluster", true), typed)

@@ -7,7 +7,7 @@ enum Stage {
     /** The file is compared again after these, because a plugin may bring a section. */
     PLUGINS,
     DENIALS,
-    /** The ACLs that allow a part of what one of the {@link #EARLY_REVOCATIONS} does, and so nothing new. */
+    /** What the file still allows of the {@link #EARLY_REVOCATIONS}, and so nothing new. */
     EARLY_GRANTS,
     /** The ACLs that would let a principal see a new topic, or what a rule uncovers, although the file does not. */
     EARLY_REVOCATIONS,

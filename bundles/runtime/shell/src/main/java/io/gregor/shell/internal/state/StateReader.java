@@ -11,8 +11,10 @@ import io.gregor.shell.internal.command.CommandPages;
 import io.gregor.shell.internal.command.DeclaredCommand;
 import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.Syntax;
+import io.gregor.shell.internal.config.BrokerRetentionWarning;
 import io.gregor.shell.internal.config.ChangeSubmitter;
 import io.gregor.shell.internal.config.CurrentSettings;
+import io.gregor.shell.internal.config.RetentionCourse;
 import io.gregor.shell.internal.shipped.ShippedPlugin;
 import io.gregor.shell.internal.topic.TopicConfigs;
 import java.util.List;
@@ -88,12 +90,14 @@ public final class StateReader {
                 AclChanges.isOpenWithoutAcls(current.fixed().values().originals());
         List<String> superUsers = AclChanges.superUsers(current.fixed().values().originals());
         Supplier<Set<AclBinding>> acls = () -> ActiveAcls.of(authorizations).matching(AclBindingFilter.ANY);
+        RetentionCourse retention = new BrokerRetentionWarning(current, image).course();
         return new LiveState(
                 caller,
                 List.of(
-                        new SettingsSection(keys, plugins, image.features().isElrEnabled()),
+                        new SettingsSection(
+                                keys, plugins, retention, image.features().isElrEnabled()),
                         new ListenersSection(keys, survey),
-                        new NodesSection(keys, survey, image),
+                        new NodesSection(keys, survey, image, retention),
                         new PluginsSection(
                                 survey,
                                 shipped,
@@ -102,6 +106,7 @@ public final class StateReader {
                                 image,
                                 scopes.apply(Scope.TOPICS),
                                 keys,
+                                retention,
                                 plugins,
                                 publicKeys,
                                 command("topic:replicas").isPresent()),

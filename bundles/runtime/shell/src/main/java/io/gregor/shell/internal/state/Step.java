@@ -39,7 +39,7 @@ record Step(
         DECISIVE,
         /** It may fail only because an earlier step has not run yet. */
         TENTATIVE,
-        /** Its topic or listener does not exist yet, so it cannot be tried, and has nothing to lose. */
+        /** Its topic, listener or ACL does not exist yet, so it cannot be tried, and has nothing to lose. */
         IMPOSSIBLE
     }
 

@@ -6,6 +6,7 @@ import io.gregor.shared.text.Printable;
 import io.gregor.shared.topics.PluginTopicConfigs;
 import io.gregor.shared.topics.StateTopics;
 import io.gregor.shell.internal.command.Caller;
+import io.gregor.shell.internal.config.RetentionCourse;
 import io.gregor.shell.internal.topic.TopicChange;
 import io.gregor.shell.internal.topic.TopicUse;
 import io.gregor.shell.internal.topic.Topics;
@@ -49,6 +50,7 @@ final class TopicsSection implements Section {
     private final MetadataImage image;
     private final Scope scope;
     private final NodeKeys keys;
+    private final RetentionCourse retention;
     private final PluginParts plugins;
     private final List<PluginParts.Part> parts;
     private final Set<String> publicKeys;
@@ -65,12 +67,14 @@ final class TopicsSection implements Section {
             MetadataImage image,
             Scope scope,
             NodeKeys keys,
+            RetentionCourse retention,
             PluginParts plugins,
             Set<String> publicKeys,
             boolean canMoveReplicas) {
         this.image = image;
         this.scope = scope;
         this.keys = keys;
+        this.retention = retention;
         this.plugins = plugins;
         this.parts = plugins.sections(true, OWN);
         this.publicKeys = publicKeys;
@@ -218,23 +222,8 @@ final class TopicsSection implements Section {
         String name = topic.name();
         Predicate<String> ofPlugin = PluginTopicConfigs::isOfPlugin;
         Predicate<String> ofKafka = ofPlugin.negate();
-        boolean isLate = difference
-                .unsetting(ofKafka, "topic:unset", name)
-                .filter(removal -> difference.pairs(ofKafka).isEmpty()
-                        || !removal.loss().isEmpty()
-                        || difference.unset().stream().anyMatch(key -> changesDefault(key, plan)))
-                .isPresent();
+        boolean isLate = isLate(difference, wanted, plan);
         Predicate<String> late = ofKafka.and(key -> isLate);
-        difference.set().keySet().stream()
-                .filter(late.and(key -> !difference.from().stored().containsKey(key)))
-                .filter(key -> key.equals(TopicConfig.CLEANUP_POLICY_CONFIG) || key.contains("retention."))
-                .filter(key -> changesDefault(key, plan))
-                .findFirst()
-                .ifPresent(key -> {
-                    throw wanted.wrong(
-                            "it would inherit the new default of key=" + key + " until its own settings change,"
-                                    + " and could lose records; first give it its present value with topic:set");
-                });
         Optional<StateStep> first = difference.ofTopic(name, late.negate(), ofKafka.and(late.negate()));
         // min.insync.replicas falls before the replicas, and rises after them.
         difference
@@ -246,6 +235,22 @@ final class TopicsSection implements Section {
         first.ifPresent(command -> plan.add(new Step(Stage.TOPICS, command, wanted)
                 .hiding(difference.secrets())
                 .tentativeIf(waits)));
+    }
+
+    /** Whether Kafka's keys change after the defaults. Removals wait, but whichever order keeps the records wins. */
+    private boolean isLate(Values.Difference difference, FileValue wanted, Plan plan) {
+        Predicate<String> ofKafka = key -> !PluginTopicConfigs.isOfPlugin(key);
+        boolean shouldWait = difference
+                .unsetting(ofKafka, "topic:unset")
+                .filter(removal -> difference.pairs(ofKafka).isEmpty()
+                        || !removal.loss().isEmpty()
+                        || difference.unset().stream().anyMatch(key -> changesDefault(key, plan)))
+                .isPresent();
+        return Stream.of(shouldWait, !shouldWait)
+                .filter(isLast -> retention.keepsRecords(difference.from().stored(), difference.result(), isLast))
+                .findFirst()
+                .orElseThrow(() -> wanted.wrong("it would lose records between the changes of its own retention and of"
+                        + " the defaults; first give it its present cleanup.policy and retention with topic:set"));
     }
 
     private static boolean changesDefault(String key, Plan plan) {

@@ -62,8 +62,15 @@ record Values(
 
         /** Returns a command with these arguments and then the new values of some keys; empty if there are none. */
         Optional<StateStep> setting(Predicate<String> isWanted, String command, String... first) {
-            return command(
-                    command, first, pairs(isWanted), set.keySet().stream().filter(isWanted));
+            return setting(isWanted, key -> false, command, first);
+        }
+
+        /** Returns a command that sets some keys, and deletes others in the same change; empty if it would set none. */
+        Optional<StateStep> setting(
+                Predicate<String> isSet, Predicate<String> isUnset, String command, String... first) {
+            List<String> deleted = unset.stream().filter(isUnset).toList();
+            Stream<String> keys = Stream.concat(set.keySet().stream().filter(isSet), deleted.stream());
+            return command(command, first, pairs(isSet), keys).map(step -> step.with("--unset", deleted));
         }
 
         /** Returns a command with these arguments and then some of the keys to delete; empty if there are none. */
@@ -74,11 +81,23 @@ record Values(
 
         /** Returns the one command that sets some keys of a topic and deletes others; empty if there are none of either. */
         Optional<StateStep> ofTopic(String topic, Predicate<String> isSet, Predicate<String> isUnset) {
-            List<String> deleted = unset.stream().filter(isUnset).toList();
-            Stream<String> keys = Stream.concat(set.keySet().stream().filter(isSet), deleted.stream());
-            return command("topic:set", new String[] {topic}, pairs(isSet), keys)
-                    .map(command -> command.with("--unset", deleted))
-                    .or(() -> unsetting(isUnset, "topic:unset", topic));
+            return setting(isSet, isUnset, "topic:set", topic).or(() -> unsetting(isUnset, "topic:unset", topic));
+        }
+
+        /** The new values of some keys; null deletes one. */
+        Map<String, @Nullable String> changes(Predicate<String> isWanted) {
+            Map<String, @Nullable String> changes = new TreeMap<>(set);
+            unset.forEach(key -> changes.put(key, null));
+            changes.keySet().removeIf(isWanted.negate());
+            return changes;
+        }
+
+        /** The stored values afterwards. */
+        Map<String, String> result() {
+            Map<String, String> result = new HashMap<>(from.stored());
+            result.keySet().removeAll(unset);
+            result.putAll(set);
+            return result;
         }
 
         private Optional<StateStep> command(String name, String[] first, List<String> rest, Stream<String> keys) {

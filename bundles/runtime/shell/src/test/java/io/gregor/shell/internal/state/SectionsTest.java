@@ -135,6 +135,46 @@ class SectionsTest {
     }
 
     @Test
+    void theDefaultsOfTheRetentionChangeInOneCommand() {
+        Plan plan = plan("--prune");
+        Values values = new Values(
+                Map.of("log.retention.ms", "1000", "log.cleanup.policy", "compact", "max.connections", "9"),
+                (key, value) -> true,
+                key -> null,
+                key -> key);
+        FileValue wanted = file("{'log.cleanup.policy': 'delete'}");
+
+        NodeKeys.addSteps(
+                values.compare(wanted.children(), plan), plan, command -> new Step(Stage.NODES, command, wanted));
+
+        assertThat(lines(plan))
+                .containsExactly(
+                        "config:set log.cleanup.policy=delete --unset log.retention.ms",
+                        "config:unset max.connections");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"User:bob, ALL", "User:*, READ"})
+    void whatBothTheOldAndTheNewAclAllowIsAllowedInBetween(String principal, String operation) {
+        Plan plan = plan("--prune");
+        plan.revealing().add("pay.new");
+
+        acls(allow("User:bob", AclOperation.READ, "pay.", PatternType.PREFIXED))
+                .compare(
+                        file("[{'principal': '%s', 'operation': '%s', 'resource': 'topic:pay.old'}]"
+                                .formatted(principal, operation)),
+                        plan);
+
+        assertThat(lines(plan))
+                .map(line -> line.replace("'", ""))
+                .containsExactly(
+                        "acl:add User:bob READ topic:pay.old",
+                        "acl:remove User:bob READ topic:pay. --prefixed",
+                        "acl:add " + principal + " " + operation + " topic:pay.old",
+                        "acl:remove User:bob READ topic:pay.old");
+    }
+
+    @Test
     void aDenialComesFirstAndGoesLast() {
         Plan plan = plan("--prune");
 
