@@ -2,6 +2,7 @@ package io.gregor.tools.state;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class StateFiles {
     /** A file in a subfolder would be left out in silence, and {@code --prune} would remove what it has. */
     private static void requireNoneBelow(Path folder, Set<Path> read) {
         try (Stream<Path> below = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
-            below.filter(file -> !("/" + folder.relativize(file)).contains("/.") && Files.isRegularFile(file))
+            below.filter(file -> !("/" + folder.relativize(file)).contains("/.") && isFile(file))
                     .filter(file -> !read.contains(identity(file)) && isStateFile(file))
                     .findFirst()
                     .ifPresent(file -> {
@@ -81,8 +82,20 @@ final class StateFiles {
                                         + " is in a subfolder, and would be left out; name its folder too, or name the files one by one");
                     });
         } catch (IOException | UncheckedIOException fault) {
-            throw new IllegalArgumentException("folder=" + folder + " cannot be read: " + fault, fault);
+            throw new IllegalArgumentException(
+                    fault.getCause() instanceof FileSystemLoopException loop
+                            ? "link=" + loop.getFile() + " leads back to its own folder; delete it"
+                            : "folder=" + folder + " cannot be read: " + fault,
+                    fault);
         }
+    }
+
+    /** A link that leads nowhere may have been a team's folder. */
+    private static boolean isFile(Path path) {
+        if (!Files.exists(path)) {
+            throw new IllegalArgumentException("link=" + path + " leads nowhere; correct or delete it");
+        }
+        return Files.isRegularFile(path);
     }
 
     /** JSON may also be a schema or a sample, so its keys decide. */

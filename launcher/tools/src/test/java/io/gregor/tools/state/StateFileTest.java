@@ -231,5 +231,10 @@ class StateFileTest {
                 .isThrownBy(() -> StateFiles.read(List.of(teams.toString())))
                 .withMessageContaining("shop.json is in a subfolder");
         assertThat(StateFiles.read(List.of(teams.toString(), eu.toString()))).hasSize(2);
+
+        Files.move(eu, root.resolve("moved"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> StateFiles.read(List.of(teams.toString())))
+                .withMessageContaining("linked leads nowhere");
     }
 }

@@ -11,7 +11,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
  */
 public final class PrincipalSpelling {
     private static final String USER = KafkaPrincipal.USER_TYPE + ":";
-    private static final Pattern SECOND_PRINCIPAL = Pattern.compile("[,\\s]" + USER);
+    private static final Pattern SECOND_PRINCIPAL = Pattern.compile("[,;\\s]" + USER);
+    private static final Pattern STRAY = Pattern.compile("^[\"']|[,;]\\z|\\p{Cf}");
     private static final Pattern SLASHED_SUBJECT = Pattern.compile("(?s)(subject=.*|/\\w+)=.*");
     private static final Pattern BLANK_AT_SEPARATOR = Pattern.compile("[,=] | [,=]");
 
@@ -34,6 +35,10 @@ public final class PrincipalSpelling {
             return Optional.of(
                     shown
                             + " is read as one name; give each principal its own ACL, and separate super.users with semicolons");
+        }
+        if (STRAY.matcher(name).find()) {
+            return Optional.of(
+                    shown + " has a quote, a separator or an invisible character, which counts as part of the name");
         }
         return name.length() <= LONGEST_SUBJECT && isMisspelledSubject(name)
                 ? Optional.of(shown + " matches no certificate; write the subject " + PRINT_SUBJECT)

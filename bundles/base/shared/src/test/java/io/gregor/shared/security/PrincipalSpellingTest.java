@@ -2,6 +2,8 @@ package io.gregor.shared.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,5 +33,12 @@ class PrincipalSpellingTest {
     @ValueSource(strings = {"User:a,User:b", "User:a User:b", "User:CN=a,O=b, User:CN=c"})
     void namesAListWithAnotherSeparator(String principal) {
         assertThat(PrincipalSpelling.problem(principal).orElseThrow()).contains("semicolons");
+    }
+
+    @Test
+    void whatAListOrAQuoteLeavesInANameIsReported() {
+        assertThat(List.of("User:bob;User:ann", "User:\"bob\"", "User:'bob'", "User:bob,", "User:b\u200bob"))
+                .allSatisfy(principal ->
+                        assertThat(PrincipalSpelling.problem(principal)).isPresent());
     }
 }

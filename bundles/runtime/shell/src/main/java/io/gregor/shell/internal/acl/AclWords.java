@@ -50,8 +50,8 @@ public record AclWords(ParsedArguments words) {
         require(
                 principal.matches("[^:\\s]+:.+") && !principal.matches("(user|USER):.*"),
                 "principal=" + principal + " must have its type, as in User:alice; User:* is everyone");
-        requirePlain("principal", principal);
-        requirePlain("principal", principal.substring(principal.indexOf(':') + 1));
+        requirePlain("principal=" + principal, principal);
+        requirePlain("principal=" + principal, principal.substring(principal.indexOf(':') + 1));
         hosts().forEach(host -> require(
                 Hosts.within(host).isPresent(),
                 "host=" + host + " must be an IP address, a range such as 10.0.0.0/8, or *"));
@@ -101,7 +101,7 @@ public record AclWords(ParsedArguments words) {
             return;
         }
         require(!name.isEmpty(), "resource=" + resource.resourceType() + " needs a name after the colon, or * for all");
-        requirePlain("name", name);
+        requirePlain("name=" + name, name);
         require(
                 !name.endsWith("*"),
                 "name=" + name + " is no pattern; give a prefix without * and --prefixed, or * alone for all");
@@ -110,12 +110,12 @@ public record AclWords(ParsedArguments words) {
                 "name=" + name + " can fit no topic: a name has only letters, digits, '.', '_' and '-'");
     }
 
-    private static void requirePlain(String key, String name) {
+    private static void requirePlain(String shown, String name) {
         Matcher found = PASTED.matcher(name);
         if (found.find()) {
             throw new IllegalArgumentException(
-                    "%s=%s would match nothing, because it has the character U+%04X at one end; delete that"
-                            .formatted(key, Printable.of(name), found.group().codePointAt(0)));
+                    "%s would match nothing, because it has the character U+%04X at one end of a name; delete that"
+                            .formatted(Printable.of(shown), found.group().codePointAt(0)));
         }
     }
 

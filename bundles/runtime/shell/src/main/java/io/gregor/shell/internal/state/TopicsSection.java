@@ -249,8 +249,10 @@ final class TopicsSection implements Section {
         return Stream.of(shouldWait, !shouldWait)
                 .filter(isLast -> retention.keepsRecords(difference.from().stored(), difference.result(), isLast))
                 .findFirst()
-                .orElseThrow(() -> wanted.wrong("it would lose records between the changes of its own retention and of"
-                        + " the defaults; first give it its present cleanup.policy and retention with topic:set"));
+                .orElseThrow(
+                        () -> wanted.wrong(
+                                "it would lose records between two of the file's changes of the retention; first apply the one"
+                                        + " that keeps more, or give it its present cleanup.policy and retention with topic:set"));
     }
 
     private static boolean changesDefault(String key, Plan plan) {
