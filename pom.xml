@@ -34,6 +34,7 @@
     <module>bundles/network/security-tls</module>
     <module>bundles/network/security-sasl</module>
     <module>bundles/network/quotas</module>
+    <module>bundles/network/relay</module>
     <module>bundles/runtime/plugins</module>
     <module>bundles/data/metadata</module>
     <module>bundles/data/controller</module>

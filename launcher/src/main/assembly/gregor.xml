@@ -245,6 +245,7 @@
         <include>io.gregor:security-tls</include>
         <include>io.gregor:security-sasl</include>
         <include>io.gregor:quotas</include>
+        <include>io.gregor:relay</include>
         <include>io.gregor:services</include>
         <include>io.gregor:schemas</include>
         <include>io.gregor:http</include>

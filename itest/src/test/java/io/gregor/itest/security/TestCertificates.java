@@ -87,6 +87,11 @@ public final class TestCertificates {
         return MADE.signed(AUTHORITY, "server-elsewhere", "kafka.example", "-ext", "san=dns:kafka.example");
     }
 
+    /** All brokers below {@code kafka.test}, with another key and certificate for each number. */
+    public static TestKey brokersOfDomain(int number) {
+        return MADE.signed(AUTHORITY, "domain-" + number, "kafka.test", "-ext", "san=dns:*.kafka.test");
+    }
+
     /** A client, {@code CN=name}. */
     public static TestKey client(String name) {
         return MADE.signed(AUTHORITY, "client-" + name, name);

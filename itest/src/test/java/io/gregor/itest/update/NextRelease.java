@@ -47,6 +47,7 @@ public record NextRelease(Path directory, String version) {
             "http",
             "prometheus",
             "quotas",
+            "relay",
             "schemas",
             "services",
             "shell",

@@ -78,6 +78,11 @@ public final class RawClient implements Closeable {
         }
     }
 
+    /** Takes a socket that is connected, such as one for TLS on top of another. */
+    public static RawClient over(Socket connected) throws IOException {
+        return new RawClient(connected);
+    }
+
     /** Whether an ApiVersions request gets a response within two seconds. */
     public static boolean responds(int port) {
         Duration limit = Duration.ofSeconds(2);

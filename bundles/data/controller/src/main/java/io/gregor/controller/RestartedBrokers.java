@@ -102,7 +102,7 @@ public final class RestartedBrokers {
         }
         waiting.put(brokerId, registered.epoch());
         Optional<Obstacle> obstacle = new RollCall(
-                        config.nodeId(), view::connections, id -> Ports.ofBroker(brokers.get(id)), Time.SYSTEM)
+                        config.nodeId(), view::connections, id -> Ports.ofBroker(brokers, id), Time.SYSTEM)
                 .attempt(
                         alive -> fence.endSession(alive, Map.copyOf(waiting)),
                         fence::wakeNodes,
@@ -130,6 +130,6 @@ public final class RestartedBrokers {
                 config.values().getInt(KRaftConfigs.BROKER_SESSION_TIMEOUT_MS_CONFIG),
                 brokers.values(),
                 view.connections(),
-                broker -> Ports.ofBroker(broker).join());
+                broker -> Ports.ofBroker(brokers, broker.id()).join());
     }
 }

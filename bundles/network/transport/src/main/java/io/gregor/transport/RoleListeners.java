@@ -23,6 +23,7 @@ import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.ListenerRegistrar;
 import io.gregor.internal.transport.ListenersDrain;
 import io.gregor.internal.transport.ListenersOpen;
@@ -257,6 +258,15 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
 
     void unbindDisconnections(ConnectionDisconnectListener listener) {
         unlessLeft(() -> transport.disconnectListeners().remove(listener));
+    }
+
+    @Reference(name = "relay", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindRelay(ConnectionRouter router) {
+        transport.relayed().bind(router);
+    }
+
+    void unbindRelay(ConnectionRouter router) {
+        unlessLeft(() -> transport.relayed().unbind(router));
     }
 
     @Reference(name = "registrar", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

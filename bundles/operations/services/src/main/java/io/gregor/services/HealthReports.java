@@ -48,7 +48,7 @@ public final class HealthReports implements PeerOperation {
 
             @Override
             public CompletionStage<Probe> probe(int brokerId) {
-                return Ports.ofBroker(node.image().cluster().broker(brokerId))
+                return Ports.ofBroker(node.image().cluster().brokers(), brokerId)
                         .thenApply(ports -> Probe.valueOf(ports.name()));
             }
         };

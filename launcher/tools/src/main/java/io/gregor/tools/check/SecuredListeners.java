@@ -4,6 +4,7 @@ import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.security.ListenerCheck;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.shared.network.TrustedProxies;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -28,6 +29,7 @@ final class SecuredListeners {
     /** Returns the refusals, by their texts. */
     static Map<String, KafkaException> check(Endpoint endpoint, NodeConfig config, Findings findings) {
         try {
+            RelayRules.check(endpoint, config);
             return check(security(endpoint, config.values()), config, findings);
         } catch (ConfigException ofPrefixedKey) {
             return Map.of(findings.reason(ofPrefixedKey), ofPrefixedKey);

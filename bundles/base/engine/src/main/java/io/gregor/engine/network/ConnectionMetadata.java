@@ -11,10 +11,20 @@ public final class ConnectionMetadata implements ChannelMetadataRegistry {
     private volatile @Nullable CipherInformation cipher;
     private volatile @Nullable ClientInformation client;
     private volatile @Nullable InetSocketAddress address;
+    private volatile int relayedFrom = -1;
 
-    /** Sets the peer of the socket, or the client that its PROXY header names. */
+    /** Sets the peer of the socket, or the client that a proxy or a relay names. */
     public void registerAddress(InetSocketAddress ofClient) {
         address = ofClient;
+    }
+
+    public void registerRelay(int brokerId) {
+        relayedFrom = brokerId;
+    }
+
+    /** The broker that passes the connection's bytes, or -1. */
+    public int relayedFrom() {
+        return relayedFrom;
     }
 
     /** Null until it is registered. */

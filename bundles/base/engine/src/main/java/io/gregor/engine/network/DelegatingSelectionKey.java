@@ -1,9 +1,11 @@
 package io.gregor.engine.network;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,7 @@ public final class DelegatingSelectionKey extends SelectionKey {
     private int savedOps;
     private boolean isPaused;
     private int pausedOps;
+    private ByteBuffer greeting = ByteUtils.EMPTY_BUF;
 
     /** A key that is not registered yet, with the interest ops for its first registration. */
     public DelegatingSelectionKey(SelectableChannel channel, int interestOps) {
@@ -39,6 +42,30 @@ public final class DelegatingSelectionKey extends SelectionKey {
             target = null;
             registration.cancel();
         }
+    }
+
+    /**
+     * Gives the channel layer bytes that were read from the socket before it. They must end with the client's TLS greeting. Until the
+     * layer has taken them, the key is readable, and asks for writing so that the selector returns it.
+     */
+    public void unread(ByteBuffer read) {
+        greeting = read;
+        add(OP_WRITE);
+    }
+
+    /** Moves bytes of {@link #unread} into the buffer, and returns their number. The layer reads its socket only after 0. */
+    public static int readGreeting(SelectionKey key, ByteBuffer into) {
+        if (!(key instanceof DelegatingSelectionKey own) || !own.greeting.hasRemaining()) {
+            return 0;
+        }
+        ByteBuffer rest = own.greeting;
+        int count = Math.min(rest.remaining(), into.remaining());
+        into.put(rest.slice(rest.position(), count));
+        if (!rest.position(rest.position() + count).hasRemaining()) {
+            own.greeting = ByteUtils.EMPTY_BUF;
+            own.remove(OP_WRITE);
+        }
+        return count;
     }
 
     public boolean isRegistered() {
@@ -115,7 +142,8 @@ public final class DelegatingSelectionKey extends SelectionKey {
     }
 
     @Override
-    public SelectionKey interestOps(int ops) {
+    public SelectionKey interestOps(int wanted) {
+        int ops = greeting.hasRemaining() ? wanted | OP_WRITE : wanted;
         SelectionKey now = target;
         if (isPaused) {
             pausedOps = ops;
@@ -130,6 +158,6 @@ public final class DelegatingSelectionKey extends SelectionKey {
     @Override
     public int readyOps() {
         SelectionKey now = target;
-        return now == null || isPaused ? 0 : now.readyOps();
+        return now == null || isPaused ? 0 : now.readyOps() | (greeting.hasRemaining() ? OP_READ : 0);
     }
 }

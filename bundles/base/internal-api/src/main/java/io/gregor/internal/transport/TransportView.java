@@ -37,7 +37,7 @@ public interface TransportView {
     /**
      * A connection. {@code client} is the software's name and version. {@code muteState} is one of Kafka's five states,
      * in lower case with spaces. {@code throttledMs} is the remaining throttle time, or 0 if there is none or it is
-     * unknown. {@code lastApiKey} is -1 before the first request.
+     * unknown. {@code lastApiKey} is -1 before the first request. {@code relayedFrom} and {@code relayedTo} are ids of brokers, or -1.
      */
     record ConnectionRow(
             String id,
@@ -52,7 +52,9 @@ public interface TransportView {
             long bytesOut,
             long ageMs,
             long idleMs,
-            String clientId) {}
+            String clientId,
+            int relayedFrom,
+            int relayedTo) {}
 
     /** What a processor has done since it started. {@code queued} is the length of its response queue now. */
     record ProcessorTotals(
@@ -82,8 +84,13 @@ public interface TransportView {
         return List.of();
     }
 
-    /** All connections. */
+    /** All connections that this role serves. */
     List<ConnectionRow> connections();
+
+    /** The connections that it passes to other brokers. They have the processor -1, and nothing that TLS hides. */
+    default List<ConnectionRow> relayed() {
+        return List.of();
+    }
 
     /** The fraction of about the last minute that the processors were idle, from 0 to 1. */
     double networkIdleRatio();

@@ -1,6 +1,6 @@
 /**
  * Services between transport and the other bundles: bound endpoints, their registration with the cluster, snapshots of
- * listeners and connections, and closing a connection. The path of a request does not belong here.
+ * listeners and connections, and closing or relaying a connection. The path of a request does not belong here.
  */
 @Export
 @NullMarked

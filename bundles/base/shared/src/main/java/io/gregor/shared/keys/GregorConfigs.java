@@ -106,6 +106,9 @@ public final class GregorConfigs {
     /** The load balancers whose connections to a listener begin with a PROXY header. It needs the listener's prefix. */
     public static final String PROXY_PROTOCOL_ADDRESSES_CONFIG = "gregor.proxy.protocol.addresses";
 
+    /** Whether a listener passes a connection on to the broker whose name its TLS greeting has. */
+    public static final String RELAY_ENABLE_CONFIG = "gregor.relay.enable";
+
     /** Kafka's keys whose default is -1 in Gregor, so that the kernel sizes the buffers. */
     public static final List<String> SOCKET_BUFFER_CONFIGS = List.of(
             SocketServerConfigs.SOCKET_SEND_BUFFER_BYTES_CONFIG,
@@ -174,6 +177,13 @@ public final class GregorConfigs {
                     ConfigDef.LambdaValidator.with(AddressRanges::of, () -> AddressRanges.FORM),
                     ConfigDef.Importance.MEDIUM,
                     "The load balancers whose connections to a listener begin with a PROXY header.")
+            .define(
+                    RELAY_ENABLE_CONFIG,
+                    ConfigDef.Type.BOOLEAN,
+                    false,
+                    ConfigDef.Importance.MEDIUM,
+                    "Whether a listener passes each connection to the broker that advertises the server name of its TLS"
+                            + " greeting, so that one address reaches the whole cluster.")
             .define(
                     CONSOLE_HOSTS_CONFIG,
                     ConfigDef.Type.LIST,

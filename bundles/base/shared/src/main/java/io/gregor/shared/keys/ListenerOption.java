@@ -45,6 +45,7 @@ public record ListenerOption(Effect effect, boolean needsAlter) {
         rows.put(GregorConfigs.AUTHENTICATOR_CONFIG, OF_LOGINS);
         rows.put(GregorConfigs.SSL_ENGINE_CONFIG, OF_LOGINS);
         rows.put(GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG, OF_LOGINS);
+        rows.put(GregorConfigs.RELAY_ENABLE_CONFIG, new ListenerOption(Effect.NEW_CONNECTIONS, true));
         rows.put(GregorConfigs.LISTENER_DRAIN_ON_CHANGE_CONFIG, new ListenerOption(Effect.NEW_CONNECTIONS, false));
         // Kafka changes key stores and trust stores with ALTER_CONFIGS alone.
         KAFKAS.stream()

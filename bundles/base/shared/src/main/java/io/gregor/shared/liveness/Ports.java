@@ -8,17 +8,14 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.image.ClusterImage;
 import org.apache.kafka.metadata.BrokerRegistration;
-import org.jspecify.annotations.Nullable;
 
 /** What a node's registered ports do with a new connection. The names are sent to other nodes. */
 public enum Ports {
@@ -33,17 +30,35 @@ public enum Ports {
 
     /** Tries all addresses of all listeners at once. Blocks, also for the look-up of their names. */
     public static Ports of(ClusterImage cluster, int nodeId) {
-        List<Endpoint> endpoints = new ArrayList<>();
-        Optional.ofNullable(cluster.broker(nodeId))
-                .ifPresent(broker -> endpoints.addAll(broker.listeners().values()));
-        Optional.ofNullable(cluster.controllers().get(nodeId))
-                .ifPresent(controller -> endpoints.addAll(controller.listeners().values()));
-        return of(endpoints);
+        return of(Stream.concat(
+                ownAddresses(cluster.brokers(), nodeId),
+                Stream.ofNullable(cluster.controllers().get(nodeId))
+                        .flatMap(controller -> controller.listeners().values().stream())
+                        .flatMap(Ports::addresses)));
     }
 
-    private static Ports of(Collection<Endpoint> endpoints) {
-        List<CompletableFuture<Ports>> probes = endpoints.stream()
-                .flatMap(Ports::addresses)
+    /** Leaves out an address that another broker has too. It is a load balancer's, which accepts whatever becomes of this broker. */
+    private static Stream<InetSocketAddress> ownAddresses(Map<Integer, BrokerRegistration> brokers, int brokerId) {
+        return Stream.ofNullable(brokers.get(brokerId))
+                .flatMap(broker -> broker.listeners().values().stream())
+                .filter(own -> !isShared(own, brokers, brokerId))
+                .flatMap(Ports::addresses);
+    }
+
+    /** One other broker suffices, since all share such an address. Only a listener with TLS can be relayed. */
+    private static boolean isShared(Endpoint own, Map<Integer, BrokerRegistration> brokers, int brokerId) {
+        return own.securityProtocol().name.endsWith("SSL")
+                && brokers.values().stream()
+                        .filter(other -> other.id() != brokerId && !other.fenced())
+                        .flatMap(other -> Stream.ofNullable(other.listeners().get(own.listener())))
+                        .filter(other -> other.port() == own.port())
+                        .limit(1)
+                        .flatMap(Ports::addresses)
+                        .anyMatch(address -> addresses(own).anyMatch(address::equals));
+    }
+
+    private static Ports of(Stream<InetSocketAddress> addresses) {
+        List<CompletableFuture<Ports>> probes = addresses
                 .map(address -> CompletableFuture.supplyAsync(() -> connect(address), Ports::start))
                 .toList();
         return probes.stream()
@@ -53,12 +68,8 @@ public enum Ports {
     }
 
     /** Leaves out the node's controller, whose ports a restarted process opens before it registers. Does not block. */
-    public static CompletableFuture<Ports> ofBroker(@Nullable BrokerRegistration broker) {
-        if (broker == null) {
-            return CompletableFuture.completedFuture(SILENT);
-        }
-        Collection<Endpoint> endpoints = broker.listeners().values();
-        return CompletableFuture.supplyAsync(() -> of(endpoints), Ports::start);
+    public static CompletableFuture<Ports> ofBroker(Map<Integer, BrokerRegistration> brokers, int brokerId) {
+        return CompletableFuture.supplyAsync(() -> of(ownAddresses(brokers, brokerId)), Ports::start);
     }
 
     /** Whether one of the broker's listeners has this address. Blocks for the look-up of their names. */

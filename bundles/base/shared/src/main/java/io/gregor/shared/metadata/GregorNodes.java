@@ -31,6 +31,9 @@ public final class GregorNodes {
     /** From this level on, a node follows the cluster's record of plugins. */
     private static final int PLUGIN_RECORD = 5;
 
+    /** From this level on, a broker relays connections. */
+    private static final int RELAY = 5;
+
     private static final VersionRange RANGE = VersionRange.of(0, PLUGIN_RECORD);
 
     private GregorNodes() {}
@@ -88,6 +91,11 @@ public final class GregorNodes {
     /** The ids of the registered brokers, fenced or not, that would ignore a listener of the cluster. */
     public static List<Integer> brokersWithoutClusterListeners(ClusterImage cluster) {
         return brokersBelow(cluster, CLUSTER_LISTENERS);
+    }
+
+    /** The ids of the registered brokers, fenced or not, that would serve a connection which is meant for another. */
+    public static List<Integer> brokersWithoutRelay(ClusterImage cluster) {
+        return brokersBelow(cluster, RELAY);
     }
 
     /** Whether all registered brokers and controllers, running or not, know which topic settings tools have set. */

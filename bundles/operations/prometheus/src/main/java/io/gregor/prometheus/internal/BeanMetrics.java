@@ -54,6 +54,8 @@ final class BeanMetrics {
             "AllocatedBytes",
             "AnswerNs",
             "BusyNs",
+            "BytesFromClients",
+            "BytesToClients",
             "Calls",
             "Disconnects",
             "Errors",
@@ -62,6 +64,7 @@ final class BeanMetrics {
             "FilterCalls",
             "FilterFaults",
             "FilterNs",
+            "OpenedConnections",
             "Refusals",
             "Requests");
 

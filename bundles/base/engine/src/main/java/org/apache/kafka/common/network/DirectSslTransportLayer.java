@@ -1,5 +1,6 @@
 package org.apache.kafka.common.network;
 
+import io.gregor.engine.network.DelegatingSelectionKey;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -60,6 +61,13 @@ public final class DirectSslTransportLayer extends SslTransportLayer {
             String channelId, SelectionKey key, SSLEngine engine, ChannelMetadataRegistry registry) {
         super(channelId, key, engine, registry);
         this.engine = engine;
+    }
+
+    /** Kafka's layer calls this during the handshake. */
+    @Override
+    protected int readFromSocketChannel() throws IOException {
+        int early = DelegatingSelectionKey.readGreeting(selectionKey(), netReadBuffer());
+        return early > 0 ? early : super.readFromSocketChannel();
     }
 
     @Override

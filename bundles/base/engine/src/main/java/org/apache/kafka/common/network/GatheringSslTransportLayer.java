@@ -1,5 +1,6 @@
 package org.apache.kafka.common.network;
 
+import io.gregor.engine.network.DelegatingSelectionKey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -70,7 +71,8 @@ public final class GatheringSslTransportLayer extends SslTransportLayer {
     protected int readFromSocketChannel() throws IOException {
         ByteBuffer plain = target;
         if (plain == null) {
-            return super.readFromSocketChannel();
+            int early = DelegatingSelectionKey.readGreeting(selectionKey(), netReadBuffer());
+            return early > 0 ? early : super.readFromSocketChannel();
         }
         ByteBuffer record = netReadBuffer();
         if (!unread.hasRemaining() && !isSocketEmpty) {

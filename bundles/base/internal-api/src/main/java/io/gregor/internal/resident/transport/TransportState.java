@@ -6,7 +6,9 @@ import io.gregor.api.security.ChannelLayers;
 import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.transport.RelayedConnection;
 import java.nio.channels.ServerSocketChannel;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -20,13 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param listeners by name, without those that drain
  * @param held the API keys that the {@code RequestGate} holds; null if it is open
  * @param securityInUse how many channel layers and authenticators are open, by the id of their bundle
+ * @param relayed a live view, which grows until the {@code connections} are released
  */
 public record TransportState(
         NodeConfig config,
         Map<String, Listener> listeners,
         Connections connections,
         @Nullable IntPredicate held,
-        Map<Long, Long> securityInUse) {
+        Map<Long, Long> securityInUse,
+        Collection<RelayedConnection> relayed) {
     /** The connections of the predecessor, which may still serve them. Shared: any thread. */
     public interface Connections {
         /**

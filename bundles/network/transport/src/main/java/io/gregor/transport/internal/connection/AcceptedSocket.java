@@ -1,13 +1,16 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import io.gregor.transport.internal.limits.SocketBufferBudget;
 import io.gregor.transport.internal.limits.SocketBuffers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,16 +32,15 @@ public final class AcceptedSocket {
     }
 
     private final SocketChannel socket;
-    private final InetSocketAddress client;
+    private volatile Route route;
     private final ListenerQuota quota;
     private final SocketBuffers buffers;
     private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
 
-    /** Behind a proxy, the client is not the peer of the socket. */
-    public AcceptedSocket(
-            SocketChannel socket, InetSocketAddress client, ListenerQuota quota, SocketBufferBudget budget) {
+    /** Behind a proxy or a relay, the client is not the peer of the socket. */
+    public AcceptedSocket(SocketChannel socket, Route route, ListenerQuota quota, SocketBufferBudget budget) {
         this.socket = socket;
-        this.client = client;
+        this.route = route;
         this.quota = quota;
         this.buffers = new SocketBuffers(budget, socket);
         quota.occupySlot();
@@ -49,18 +51,29 @@ public final class AcceptedSocket {
     }
 
     public InetAddress address() {
-        return client.getAddress();
+        return client().getAddress();
+    }
+
+    public Route route() {
+        return route;
+    }
+
+    /** Returns what the acceptor has read, and forgets it. */
+    ByteBuffer takeGreeting() {
+        Route read = route;
+        route = new Route(read.client(), read.from(), read.to(), ByteUtils.EMPTY_BUF);
+        return read.read();
     }
 
     InetSocketAddress client() {
-        return client;
+        return route.client();
     }
 
     ListenerQuota quota() {
         return quota;
     }
 
-    /** Only the owning processor may use them. */
+    /** One thread at a time may use them. */
     SocketBuffers buffers() {
         return buffers;
     }

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.connection;
 
 import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.resident.transport.ConnectionState;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import io.gregor.transport.internal.limits.SocketBuffers;
 import io.gregor.transport.internal.security.ConnectionSecurity;
@@ -44,7 +45,10 @@ public final class ConnectionHandover {
         DelegatingSelectionKey key = left.security().key();
         SocketChannel socket = (SocketChannel) key.channel();
         AcceptedSocket accepted = new AcceptedSocket(
-                socket, Objects.requireNonNull(left.security().metadata().address()), quota, transport.socketBuffers());
+                socket,
+                Route.direct(Objects.requireNonNull(left.security().metadata().address())),
+                quota,
+                transport.socketBuffers());
         quota.inherit(accepted.address());
         ConnectionSecurity security = new ConnectionSecurity(
                 left.id(),

@@ -2,16 +2,21 @@ package io.gregor.transport.internal.connection;
 
 import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.resident.transport.Mailbox;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.ArrayBlockingQueue;
+import org.apache.kafka.common.network.DirectSslTransportLayer;
+import org.apache.kafka.common.network.GatheringSslTransportLayer;
+import org.apache.kafka.common.network.TransportLayer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -153,13 +158,35 @@ final class NewConnections {
         ConnectionSecurity security = new ConnectionSecurity(
                 connectionId, key, transport.handshakeExecutor(now.listener()), transport.gate()::versions);
         security.facts().registerAddress(accepted.client());
-        SecureChannel channel = new SecureChannel(security, now.layer().part().open(security.lasting()), now, nowNs);
+        security.facts().registerRelay(accepted.route().from());
+        TransportLayer layer = now.layer().part().open(security.lasting());
+        passGreeting(accepted, layer, key);
+        SecureChannel channel = new SecureChannel(security, layer, now, nowNs);
         ClientConnection.Parts parts =
                 new ClientConnection.Parts(connectionId, now, accepted, key, channel, new Mailbox());
         ClientConnection connection = new ClientConnection(parts, processor, transport, new ConnectionTraffic(nowNs));
         security.whenEnded(connection::wake);
         registration.attach(connection);
         return connection;
+    }
+
+    /** Gives the TLS layer what the acceptor has read to find the route. */
+    private void passGreeting(AcceptedSocket accepted, TransportLayer layer, DelegatingSelectionKey key)
+            throws IOException {
+        ByteBuffer greeting = accepted.takeGreeting();
+        if (!greeting.hasRemaining()) {
+            return;
+        }
+        if (!(layer instanceof GatheringSslTransportLayer || layer instanceof DirectSslTransportLayer)) {
+            String reason =
+                    GregorConfigs.RELAY_ENABLE_CONFIG + " needs Gregor's own TLS, which the listener does not have now";
+            transport
+                    .failures()
+                    .note(reason, processor.listener(), accepted.address().getHostAddress());
+            layer.close();
+            throw new IOException(reason);
+        }
+        key.unread(greeting);
     }
 
     private String nextId(Socket socket, InetSocketAddress client) {

@@ -4,6 +4,7 @@ import io.gregor.internal.login.Login;
 import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionControl;
+import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
@@ -15,6 +16,11 @@ import org.apache.kafka.common.network.ClientInformation;
 /** The running processors of a role. Shared: any thread. */
 public final class RoleProcessors implements ConnectionControl {
     private final Set<Processor> running = new CopyOnWriteArraySet<>();
+    private final RelayedSockets relayed;
+
+    RoleProcessors(RelayedSockets relayed) {
+        this.relayed = relayed;
+    }
 
     void add(Processor processor) {
         running.add(processor);
@@ -44,9 +50,10 @@ public final class RoleProcessors implements ConnectionControl {
 
     @Override
     public boolean kill(String connectionId) {
-        return connections()
-                .filter(connection -> connection.id().equals(connectionId))
-                .anyMatch(ClientConnection::orderClose);
+        return relayed.kill(connectionId)
+                || connections()
+                        .filter(connection -> connection.id().equals(connectionId))
+                        .anyMatch(ClientConnection::orderClose);
     }
 
     @Override
@@ -78,10 +85,12 @@ public final class RoleProcessors implements ConnectionControl {
                 traffic.bytesOut(),
                 millis(nowNs - traffic.acceptedNs()),
                 millis(nowNs - traffic.lastActiveNs()),
-                exchange.clientId());
+                exchange.clientId(),
+                connection.channel().metadata().relayedFrom(),
+                ConnectionRouter.NO_BROKER);
     }
 
-    private static long millis(long ns) {
+    static long millis(long ns) {
         return TimeUnit.NANOSECONDS.toMillis(Math.max(0, ns));
     }
 }

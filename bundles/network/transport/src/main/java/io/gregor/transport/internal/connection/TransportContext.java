@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Time;
@@ -39,7 +40,8 @@ public final class TransportContext {
     private final NetworkMetrics metrics;
     private final DynamicServiceHolder<FrameIntake> intake = new DynamicServiceHolder<>();
     private final DynamicServiceHolder<ApiVersionsResponses> versions = new DynamicServiceHolder<>();
-    private final RoleProcessors processors = new RoleProcessors();
+    private final RelayedSockets relayed = new RelayedSockets(this);
+    private final RoleProcessors processors = new RoleProcessors(relayed);
     private final RoleGate gate = new RoleGate(processors, intake, versions);
     private final DisconnectListeners disconnectListeners = new DisconnectListeners();
     private final SecurityBundles securityBundles = new SecurityBundles();
@@ -92,7 +94,8 @@ public final class TransportContext {
         this.metrics.show(socketBuffers);
         this.refusedFrames = new RefusedFrames(time);
         this.failures = new RateLimitedLog(time);
-        this.excess = new ExcessConnections(protection.quotas(), processors::connections);
+        this.excess = new ExcessConnections(
+                protection.quotas(), () -> Stream.concat(processors.connections(), relayed.candidates()));
         this.clients = new RoleLogins(settings.nodeId(), role, time, processors::logins);
         this.watchdog = new InlineWatchdog("gregor-inline-watch-" + role.property(), this.faults);
     }
@@ -195,6 +198,10 @@ public final class TransportContext {
 
     public RoleProcessors processors() {
         return processors;
+    }
+
+    public RelayedSockets relayed() {
+        return relayed;
     }
 
     /** Handles an exception that ends a thread. */

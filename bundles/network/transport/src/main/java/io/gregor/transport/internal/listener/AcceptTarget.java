@@ -1,8 +1,8 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.shared.network.AddressRanges;
 import io.gregor.transport.internal.connection.ProcessorRoundRobin;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
+import io.gregor.transport.internal.security.ListenerSettings;
 import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 
@@ -13,11 +13,11 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
  * @param protocol its security protocol
  * @param quota its connection quota
  * @param roundRobin its processors
- * @param proxies who must send a PROXY header now
+ * @param settings its settings now
  */
 record AcceptTarget(
         String listener,
         SecurityProtocol protocol,
         ListenerQuota quota,
         ProcessorRoundRobin roundRobin,
-        Supplier<AddressRanges> proxies) {}
+        Supplier<ListenerSettings> settings) {}

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.listener;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.node.EngineThread;
+import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.connection.TransportSettings;
@@ -175,7 +176,7 @@ final class Acceptor implements Runnable {
                 boolean mayHaveBacklog = await(key);
                 CountDownLatch asked = settled;
                 if (asked.getCount() > 0) {
-                    finishProxied(key);
+                    finishWaiting(key);
                     asked.countDown();
                 }
                 if (mayHaveBacklog) {
@@ -185,7 +186,7 @@ final class Acceptor implements Runnable {
             if (!keepsPort) {
                 acceptAll();
             }
-            finishProxied(key);
+            finishWaiting(key);
         } catch (InterruptedException e) {
             LOGGER.debug("acceptor interrupted: thread={}", thread.getName());
         } catch (Throwable fault) {
@@ -210,26 +211,26 @@ final class Acceptor implements Runnable {
                 ready -> isReady[0] |= !readHeader(ready),
                 admission.untilNextMs(transport.time().nanoseconds()));
         admission.closeDue();
-        takeProxied();
+        takeRouted();
         return isReady[0];
     }
 
     /** Returns false for the key of the port. */
     private boolean readHeader(SelectionKey ready) {
-        if (ready.attachment() instanceof ProxiedSockets.Waiting one) {
-            admission.proxied().read(one);
+        if (ready.attachment() instanceof WaitingSockets.Waiting one) {
+            admission.waiting().read(one);
             return true;
         }
         return false;
     }
 
-    /** Returns whether there was a socket with a complete header. */
-    private boolean takeProxied() throws InterruptedException {
-        ProxiedSockets proxied = admission.proxied();
-        boolean hasAny = proxied.hasKnown();
-        for (var known = proxied.poll(); known != null; known = proxied.poll()) {
+    /** Returns whether there was a socket with a complete preamble. */
+    private boolean takeRouted() throws InterruptedException {
+        WaitingSockets waiting = admission.waiting();
+        boolean hasAny = waiting.hasKnown();
+        for (var known = waiting.poll(); known != null; known = waiting.poll()) {
             AcceptedSocket accepted =
-                    admission.admit(known.from().to(), known.from().socket(), known.client());
+                    admission.admit(known.from().to(), known.from().socket(), known.route());
             if (accepted != null) {
                 take(known.from().to(), accepted);
             }
@@ -237,17 +238,17 @@ final class Acceptor implements Runnable {
         return hasAny;
     }
 
-    /** Gives the headers on their way a moment, before the processors that would take their sockets end. */
-    private void finishProxied(SelectionKey key) throws IOException, InterruptedException {
+    /** Gives the preambles on their way a moment, before the processors that would take their sockets end. */
+    private void finishWaiting(SelectionKey key) throws IOException, InterruptedException {
         long endNs = transport.time().nanoseconds() + LAST_HEADERS_NS;
-        while (admission.proxied().nextNs() != IdleWheel.NEVER
+        while (admission.waiting().nextNs() != IdleWheel.NEVER
                 && !thread.isInterrupted()
                 && endNs - transport.time().nanoseconds() > 0) {
             key.interestOps(0);
             selector.select(this::readHeader, transport.untilMs(endNs));
-            takeProxied();
+            takeRouted();
         }
-        admission.proxied().closeAll();
+        admission.waiting().closeAll();
         selector.wakeup(); // the wait may have used up one that was meant for the main loop
     }
 
@@ -259,7 +260,7 @@ final class Acceptor implements Runnable {
             if (next != null) {
                 take(to, next);
             }
-        } while ((takeProxied() || next != null) && !closed);
+        } while ((takeRouted() || next != null) && !closed);
     }
 
     private void take(AcceptTarget to, AcceptedSocket accepted) throws InterruptedException {
@@ -272,7 +273,11 @@ final class Acceptor implements Runnable {
             if (sendBufferBytes != TransportSettings.SYSTEM_DEFAULT) {
                 socket.setOption(StandardSocketOptions.SO_SNDBUF, sendBufferBytes);
             }
-            to.roundRobin().assign(accepted);
+            if (accepted.route().to() == ConnectionRouter.NO_BROKER) {
+                to.roundRobin().assign(accepted);
+            } else {
+                transport.relayed().add(to.listener(), accepted);
+            }
         } catch (IOException e) {
             LOGGER.debug(
                     "client disconnected during connection setup: client={} reason={}",

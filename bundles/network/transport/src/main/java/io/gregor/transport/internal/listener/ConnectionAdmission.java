@@ -1,10 +1,13 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.internal.transport.ConnectionRouter;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.shared.room.OpenFiles;
 import io.gregor.transport.internal.connection.AcceptedSocket;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.metrics.RateLimitedLog;
+import io.gregor.transport.internal.security.ListenerSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +43,7 @@ final class ConnectionAdmission {
     private final Runnable whenFree;
     private final RateLimitedLog failures;
     private final ThrottledSockets throttled = new ThrottledSockets();
-    private final ProxiedSockets proxied;
+    private final WaitingSockets waiting;
     private long pausedUntilNs;
     private long acceptsUntilFileCount;
     private long blockedSinceNs = OPEN;
@@ -51,7 +54,7 @@ final class ConnectionAdmission {
         this.time = transport.time();
         this.server = server;
         this.whenFree = selector::wakeup;
-        this.proxied = new ProxiedSockets(
+        this.waiting = new WaitingSockets(
                 selector,
                 (one, reason) ->
                         refuse(one.to(), one.socket(), one.socket().socket().getInetAddress(), reason));
@@ -66,30 +69,30 @@ final class ConnectionAdmission {
 
     /** The acceptor's select timeout; 0 means no timeout. */
     long untilNextMs(long nowNs) {
-        long nextNs = Math.min(throttled.nextNs(), proxied.nextNs());
+        long nextNs = Math.min(throttled.nextNs(), waiting.nextNs());
         if (isBlocked() && pausedUntilNs - nowNs > 0) {
             nextNs = Math.min(nextNs, pausedUntilNs);
         }
         return nextNs == IdleWheel.NEVER ? 0 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(nextNs - nowNs) + 1);
     }
 
-    /** Closes throttled sockets whose throttle time has passed, and those whose PROXY header is late. */
+    /** Closes throttled sockets whose throttle time has passed, and those whose preamble is late. */
     void closeDue() {
         throttled.closeDue(time.nanoseconds());
-        proxied.closeDue(time.nanoseconds());
+        waiting.closeDue(time.nanoseconds());
     }
 
     /** Closes all sockets that it holds. */
     void close() {
         throttled.closeAll();
-        proxied.closeAll();
+        waiting.closeAll();
     }
 
-    ProxiedSockets proxied() {
-        return proxied;
+    WaitingSockets waiting() {
+        return waiting;
     }
 
-    /** Accepts the next client; null if the backlog is empty, accepting {@link #isBlocked}, or a proxied one is due. */
+    /** Accepts the next client; null if the backlog is empty, accepting {@link #isBlocked}, or a waiting one is due. */
     @Nullable
     AcceptedSocket next(AcceptTarget to) {
         while (!block(to)) {
@@ -99,7 +102,7 @@ final class ConnectionAdmission {
                 return null;
             }
             AcceptedSocket accepted = admit(to, socket);
-            if (accepted != null || proxied.hasKnown()) {
+            if (accepted != null || waiting.hasKnown()) {
                 return accepted;
             }
         }
@@ -142,17 +145,20 @@ final class ConnectionAdmission {
         if (!hasFileToSpare(isProtected || transport.quotas().isOfController())) {
             return refuse(to, socket, peer.getAddress(), OpenFiles.shortage());
         }
-        if (to.proxies().get().contain(peer.getAddress())) {
-            proxied.add(to, socket, peer, time.nanoseconds());
+        ListenerSettings settings = to.settings().get();
+        boolean isOfProxy = settings.proxies().contain(peer.getAddress());
+        ConnectionRouter router = settings.isRelayed() ? transport.relayed().router() : null;
+        if (isOfProxy || router != null) {
+            waiting.add(to, socket, new Preamble(to.listener(), peer, isOfProxy, router), time.nanoseconds());
             return null;
         }
-        return admit(to, socket, peer);
+        return admit(to, socket, Route.direct(peer));
     }
 
     /** Applies the limits of the client's address; null if they refuse it. */
     @Nullable
-    AcceptedSocket admit(AcceptTarget to, SocketChannel socket, InetSocketAddress client) {
-        InetAddress address = client.getAddress();
+    AcceptedSocket admit(AcceptTarget to, SocketChannel socket, Route route) {
+        InetAddress address = route.client().getAddress();
         boolean isExempt = transport.quotas().isExempt(address, socket.socket().getLocalAddress());
         long lateMs = isExempt
                 ? 0
@@ -167,7 +173,7 @@ final class ConnectionAdmission {
         if (!isExempt && !to.quota().tryAddress(address)) {
             return refuse(to, socket, address, "max.connections.per.ip is reached");
         }
-        AcceptedSocket accepted = new AcceptedSocket(socket, client, to.quota(), transport.socketBuffers());
+        AcceptedSocket accepted = new AcceptedSocket(socket, route, to.quota(), transport.socketBuffers());
         transport.excess().closeIfOver();
         return accepted;
     }

@@ -12,6 +12,7 @@ import io.gregor.shared.keys.ListenerKey;
 import io.gregor.shared.keys.ListenerOption;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.network.OwnSockets;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.shared.tls.SslEngineChoice;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
@@ -151,6 +152,11 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         newProblem(change, config -> SslEngineChoice.unmet(config, name)).ifPresent(noEngine -> {
             throw new ConfigException(noEngine);
         });
+        if (RelayRules.listeners(change.after()).contains(name) && change.keys().contains(RelayRules.key(name))) {
+            transport.relayed().problem(name).ifPresent(noBundle -> {
+                throw new ConfigException(noBundle);
+            });
+        }
         newProblem(change, config -> SslEngineChoice.unused(config.values(), name))
                 .ifPresent(prepared::warn);
         newProblem(change, config -> OwnSockets.misdirection(config, name))
@@ -174,6 +180,7 @@ final class DynamicListenerConfig implements NodeReconfigurable {
         Map<Endpoint, ListenerSettings> settings = new LinkedHashMap<>();
         for (Endpoint endpoint : after.listeners(socketServer.role())) {
             try {
+                RelayRules.check(endpoint, after);
                 settings.put(endpoint, ListenerSettings.of(endpoint, after.values()));
             } catch (RuntimeException | LinkageError fault) {
                 if (!rules.toleratesSecurity(endpoint)) {

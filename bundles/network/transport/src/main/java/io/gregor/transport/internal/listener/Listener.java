@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ListenerState;
+import io.gregor.internal.transport.RelayedConnection;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.ListenerDrain;
 import io.gregor.transport.internal.connection.Processor;
@@ -265,9 +266,11 @@ final class Listener {
         forget();
         LOGGER.info("listener drains: listener={} timeoutMs={}", name(), timeoutMs);
         long nowNs = transport.time().nanoseconds();
+        CompletableFuture<String> relayed = transport.relayed().drain(quota, timeoutMs);
         processors.awaitRetired(nowNs + TimeUnit.MILLISECONDS.toNanos(SETTLE_WITHIN_MS));
         return processors
                 .drain(new ListenerDrain(nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs)))
+                .thenCombine(relayed, String::concat)
                 .whenComplete((report, fault) -> {
                     state = ListenerState.CLOSED;
                     retireChannels();
@@ -286,7 +289,7 @@ final class Listener {
                 now.configured().securityProtocol(),
                 quota,
                 processors.roundRobin(),
-                () -> setup().settings().proxies());
+                () -> setup().settings());
     }
 
     /** What a successor needs to go on. */
@@ -307,6 +310,11 @@ final class Listener {
     /** Prepares a connection of a predecessor for one of this listener's future processors. */
     Runnable take(ConnectionState left, ProcessorRoundRobin future) {
         return ConnectionHandover.take(left, transport, quota, future);
+    }
+
+    /** Counts a connection that a predecessor has begun to relay. */
+    void take(RelayedConnection left) {
+        transport.relayed().inherit(left, quota);
     }
 
     /** Closes the port. */

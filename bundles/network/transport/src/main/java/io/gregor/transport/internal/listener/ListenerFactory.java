@@ -9,6 +9,7 @@ import io.gregor.internal.resident.transport.RefCounted;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.InterBrokerKeys;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
 import io.gregor.transport.internal.connection.TransportSettings;
@@ -46,6 +47,7 @@ final class ListenerFactory {
 
     /** Binds the port and returns a listener that has no channels yet. */
     Listener bind(Endpoint endpoint, NodeConfig config) {
+        RelayRules.check(endpoint, config);
         ListenerSettings settings = ListenerSettings.of(endpoint, config.values());
         ListenerLimits limits = QuotaSettings.of(ListenerName.normalised(endpoint.listener()), config.values());
         Acceptor acceptor = acceptor(endpoint, config, transport.settings(), List.of());

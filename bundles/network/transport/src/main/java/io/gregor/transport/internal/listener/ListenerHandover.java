@@ -4,6 +4,7 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.TransportState;
+import io.gregor.internal.transport.RelayedConnection;
 import io.gregor.transport.internal.connection.ConnectionHandover;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.ProcessorRoundRobin;
@@ -44,7 +45,8 @@ public final class ListenerHandover {
                 live.stream().collect(Collectors.toMap(Listener::name, Listener::state)),
                 new LeavingListeners(server.transport(), live, all),
                 server.transport().gate().held(),
-                server.transport().securityBundles().counts());
+                server.transport().securityBundles().counts(),
+                server.transport().relayed().all());
     }
 
     /**
@@ -108,6 +110,10 @@ public final class ListenerHandover {
                             ? () -> ConnectionHandover.close(connection)
                             : listener.take(connection, Objects.requireNonNull(built.get(listener))));
         }
+        for (RelayedConnection relayed : left.relayed()) {
+            Listener listener = byName.get(ListenerName.normalised(relayed.listener()));
+            moves.add(listener == null ? relayed::close : () -> listener.take(relayed));
+        }
         return moves;
     }
 
@@ -124,6 +130,7 @@ public final class ListenerHandover {
     /** Closes what no successor has taken. */
     public static void close(TransportState left) {
         left.connections().release().forEach(ConnectionHandover::close);
+        left.relayed().forEach(RelayedConnection::close);
         for (TransportState.Listener listener : left.listeners().values()) {
             Utils.closeQuietly(listener.socket(), "listening socket");
             ListenerChannels.of(listener.channels()).retire();

@@ -1,7 +1,9 @@
 package io.gregor.transport.internal.listener;
 
+import io.gregor.internal.transport.RelayedConnection;
 import io.gregor.transport.internal.connection.TransportContext;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,6 +20,7 @@ final class ListenerShutdown {
     static void close(List<Listener> listeners, TransportContext transport) {
         listeners.forEach(Listener::stopAccepting);
         listeners.forEach(listener -> listener.beginShutdown(RESPOND_WITHIN_MS));
+        CompletableFuture<String> relayed = transport.relayed().drainAll(RESPOND_WITHIN_MS);
         long deadlineNs = transport.time().nanoseconds() + TimeUnit.MILLISECONDS.toNanos(END_WITHIN_MS);
         try {
             for (Listener listener : listeners) {
@@ -31,6 +34,8 @@ final class ListenerShutdown {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        relayed.join();
+        transport.relayed().all().forEach(RelayedConnection::close); // an acceptor may have added some
         listeners.forEach(Listener::retireChannels);
         listeners.forEach(Listener::forget);
         transport.close();

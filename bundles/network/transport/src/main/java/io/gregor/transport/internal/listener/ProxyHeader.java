@@ -59,6 +59,11 @@ final class ProxyHeader {
         return client;
     }
 
+    /** Whether the bytes that were read are this text. */
+    boolean isExactly(String text) {
+        return bytes.duplicate().flip().equals(ISO_8859_1.encode(text));
+    }
+
     private @Nullable InetSocketAddress ofLine(String line) throws IOException {
         if (!line.endsWith("\r\n")) {
             require(line.length() < MAX_LINE_BYTES, "is too long");

@@ -6,6 +6,7 @@ import io.gregor.shared.listener.Waiting;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.RoleProcessors;
 import io.gregor.transport.internal.connection.TransportContext;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -47,11 +48,14 @@ final class SocketServerView implements TransportView {
 
     @Override
     public List<String> problems() {
-
-        return Stream.concat(
-                        Waiting.problems(this).stream(),
-                        live().stream().flatMap(listener -> LoginProblems.of(listener.setup()).stream()))
-                .toList();
+        List<String> problems = new ArrayList<>(Waiting.problems(this));
+        for (Listener listener : live()) {
+            problems.addAll(LoginProblems.of(listener.setup()));
+            if (listener.setup().settings().isRelayed()) {
+                transport.relayed().problem(listener.name()).ifPresent(problems::add);
+            }
+        }
+        return problems;
     }
 
     @Override
@@ -75,6 +79,11 @@ final class SocketServerView implements TransportView {
         return all().flatMap(processor -> processor.connections().all().stream())
                 .map(connection -> RoleProcessors.row(connection, nowNs))
                 .toList();
+    }
+
+    @Override
+    public List<ConnectionRow> relayed() {
+        return transport.relayed().rows(transport.time().nanoseconds());
     }
 
     private List<Listener> live() {

@@ -3,6 +3,7 @@ package io.gregor.transport.internal.security;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.network.AddressRanges;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.shared.network.TrustedProxies;
 import java.util.Collections;
 import java.util.HashMap;
@@ -39,6 +40,11 @@ public record ListenerSettings(
     private static final Logger LOGGER = LoggerFactory.getLogger("io.gregor.transport.internal.ListenerSettings");
     private static final String CLIENT_AUTH = BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG;
     private static final String NO_CLIENT_AUTH = "none";
+
+    /** {@code gregor.relay.enable}. */
+    public boolean isRelayed() {
+        return RelayRules.isOn(security.settings().get(GregorConfigs.RELAY_ENABLE_CONFIG));
+    }
 
     public ListenerSettings withNetworkThreads(int count) {
         return new ListenerSettings(

@@ -2,6 +2,7 @@ package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.Authenticators;
 import io.gregor.api.security.ListenerAuthenticator;
+import io.gregor.engine.network.ConnectionMetadata;
 import io.gregor.internal.login.NoKafkaClient;
 import io.gregor.internal.plugin.Hangs;
 import io.gregor.internal.resident.transport.ConnectionState;
@@ -14,7 +15,6 @@ import java.util.OptionalLong;
 import javax.net.ssl.SSLException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.network.Authenticator;
-import org.apache.kafka.common.network.ChannelMetadataRegistry;
 import org.apache.kafka.common.network.NetworkReceive;
 import org.apache.kafka.common.network.ReauthenticationContext;
 import org.apache.kafka.common.network.SslTransportLayer;
@@ -208,7 +208,7 @@ public final class SecureChannel {
         return authenticator instanceof SaslAuthentication sasl ? sasl.claimedUser() : "";
     }
 
-    public ChannelMetadataRegistry metadata() {
+    public ConnectionMetadata metadata() {
         return connection.facts();
     }
 

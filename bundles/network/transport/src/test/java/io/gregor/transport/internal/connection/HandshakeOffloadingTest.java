@@ -12,6 +12,7 @@ import io.gregor.internal.request.Connection;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.request.FrameResult;
 import io.gregor.internal.resident.transport.RefCounted;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.transport.NoAuthenticators;
@@ -300,7 +301,10 @@ class HandshakeOffloadingTest {
         quota.tryAddress(client.getLocalAddress());
         processor.offer(
                 new AcceptedSocket(
-                        accepted, (InetSocketAddress) client.getLocalSocketAddress(), quota, transport.socketBuffers()),
+                        accepted,
+                        Route.direct((InetSocketAddress) client.getLocalSocketAddress()),
+                        quota,
+                        transport.socketBuffers()),
                 true);
         return client;
     }

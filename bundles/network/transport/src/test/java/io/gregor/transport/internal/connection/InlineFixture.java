@@ -12,6 +12,7 @@ import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.request.FrameResult;
 import io.gregor.internal.request.OutgoingResponse;
 import io.gregor.internal.resident.transport.RefCounted;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.transport.NoAuthenticators;
@@ -216,7 +217,10 @@ abstract class InlineFixture {
         quota.tryAddress(socket.getLocalAddress());
         processor.offer(
                 new AcceptedSocket(
-                        accepted, (InetSocketAddress) socket.getLocalSocketAddress(), quota, transport.socketBuffers()),
+                        accepted,
+                        Route.direct((InetSocketAddress) socket.getLocalSocketAddress()),
+                        quota,
+                        transport.socketBuffers()),
                 true);
         return new Client(socket);
     }

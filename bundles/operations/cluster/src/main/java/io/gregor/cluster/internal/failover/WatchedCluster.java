@@ -88,7 +88,10 @@ public record WatchedCluster(
         EarlyFence fence = new EarlyFence(controller, broker, epoch);
         ClusterImage cluster = metadata.currentImage().cluster();
         Optional<EarlyFence.Obstacle> obstacle = new RollCall(
-                        config.nodeId(), transport::connections, id -> Ports.ofBroker(cluster.broker(id)), Time.SYSTEM)
+                        config.nodeId(),
+                        transport::connections,
+                        id -> Ports.ofBroker(cluster.brokers(), id),
+                        Time.SYSTEM)
                 .attempt(fence::fence, fence::wakeNodes, LIMIT.toMillis());
         if (obstacle.isPresent()) {
             LOGGER.warn(

@@ -44,8 +44,10 @@ public record ListenerCall(Step step, String subject, Map<String, @Nullable Stri
      *
      * @param advertised the addresses of the changed listeners, by their names
      * @param interBroker the address of its inter-broker listener if that is open and changes, or else null
+     * @param relayed those of the changed listeners that would relay; null from a broker of release 0.4
      */
-    public record Planned(Map<String, String> advertised, @Nullable String interBroker) {}
+    public record Planned(
+            Map<String, String> advertised, @Nullable String interBroker, @Nullable List<String> relayed) {}
 
     /**
      * The warnings of a broker's preparation.

@@ -8,10 +8,13 @@ import io.gregor.internal.cluster.PeerOperation;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shared.listener.ListenerEntry;
 import io.gregor.shared.listener.ListenerLayout;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
 import java.util.List;
@@ -128,7 +131,17 @@ public final class ListenerOperation implements PeerOperation {
         if (prepared.join().isFailure()) {
             throw new IllegalArgumentException(prepared.join().messageWithFallback());
         }
-        return new ListenerCall.Planned(advertised, isOpen ? advertised.get(interBroker) : null);
+        List<String> relayed = advertised.keySet().stream()
+                .filter(name -> wouldRelay(name, call.values()))
+                .toList();
+        return new ListenerCall.Planned(advertised, isOpen ? advertised.get(interBroker) : null, relayed);
+    }
+
+    private boolean wouldRelay(String listener, Map<String, @Nullable String> values) {
+        String key = ListenerLayoutKeys.ofCluster(listener, GregorConfigs.RELAY_ENABLE_CONFIG);
+        return values.containsKey(key)
+                ? RelayRules.isOn(values.get(key))
+                : RelayRules.listeners(live.current()).contains(listener);
     }
 
     private static CompletableFuture<ApiError> within(ApiError afterLimit) {

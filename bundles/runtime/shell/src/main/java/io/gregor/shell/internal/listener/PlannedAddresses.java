@@ -1,5 +1,7 @@
 package io.gregor.shell.internal.listener;
 
+import io.gregor.shared.listener.ListenerEntry;
+import io.gregor.shared.network.RelayRules;
 import io.gregor.shell.internal.output.Address;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +25,12 @@ record PlannedAddresses(SortedMap<Integer, ListenerCall.Planned> plans) {
     void check() {
         Map<String, Integer> advertisers = new HashMap<>();
         plans.forEach((broker, plan) -> plan.advertised().forEach((name, address) -> {
-            Integer other = advertisers.put(name + " " + address, broker);
+            boolean isRelayed = plan.relayed() != null && plan.relayed().contains(name);
+            String seen = isRelayed ? RelayRules.serverName(ListenerEntry.host(address)) : address;
+            Integer other = advertisers.put(name + " " + seen, broker);
+            if (other != null && isRelayed) {
+                throw Replies.refusal(RelayRules.sameName(other + "," + broker, name, seen));
+            }
             if (other != null) {
                 throw Replies.refusal("broker=" + other + "," + broker + " would both advertise listener=" + name
                         + " as " + address + ": tell them apart with {host}, {node} or a sum such as {9090+node}");

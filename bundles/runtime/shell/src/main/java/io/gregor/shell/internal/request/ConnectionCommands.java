@@ -21,6 +21,8 @@ import io.gregor.shell.internal.output.Table;
 import io.gregor.shell.internal.quota.QuotaPrecedence;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
@@ -48,11 +50,12 @@ public final class ConnectionCommands implements CommandSet {
                     A connection's id consists of its local address, its remote address, the processor that first served
                     it, and a sequence number. The state is `not muted` or `muted`; the node reads no requests from a
                     muted connection. `and throttled` and `and response pending` can follow the state. `throttledBy` is
-                    the key of the quota that throttles the connection.""",
+                    the key of the quota that throttles the connection. A relayed connection is in the lists of two brokers, as
+                    `relayed to broker 2` and as `relayed from broker 1`.""",
             readOnly = true,
             console = Need.DESCRIBE)
     @JsonNames("role listener processor connection client clientId clientSoftware clientVersion principal"
-            + " state lastApi bytesIn bytesOut ageMs idleMs throttledMs throttledBy")
+            + " state lastApi bytesIn bytesOut ageMs idleMs throttledMs throttledBy relayedFrom relayedTo")
     public Table list(List<String> filters) {
         Table table = new Table(
                 "ROLE",
@@ -71,7 +74,7 @@ public final class ConnectionCommands implements CommandSet {
         ByRole.sorted(transports).forEach((role, transport) -> {
             QuotaView view = ByRole.sorted(quotas).get(role);
             List<ThrottledRow> throttled = view == null ? List.of() : view.throttled();
-            transport.connections().forEach(row -> add(table, role, row)
+            all(transport).forEach(row -> add(table, role, row)
                     .with(
                             "throttledBy",
                             QuotaPrecedence.keyThatThrottles(row, throttled).orElse(null)));
@@ -79,12 +82,16 @@ public final class ConnectionCommands implements CommandSet {
         return table.matching(filters);
     }
 
+    private static Stream<ConnectionRow> all(TransportView transport) {
+        return Stream.concat(transport.connections().stream(), transport.relayed().stream());
+    }
+
     private static Row add(Table table, String role, ConnectionRow row) {
         String[] software = row.client().split(" ", 2);
         return table.add(
                         role,
                         row.listener(),
-                        row.processor(),
+                        orNull(row.processor()),
                         row.id(),
                         Cell.orBlank(row.client()),
                         row.principal(),
@@ -97,14 +104,23 @@ public final class ConnectionCommands implements CommandSet {
                         Cell.orNone(row.clientId()))
                 .with("clientSoftware", Cell.orNone(software[0]))
                 .with("clientVersion", software.length < 2 ? null : software[1])
-                .with("throttledMs", row.throttledMs());
+                .with("throttledMs", row.throttledMs())
+                .with("relayedFrom", orNull(row.relayedFrom()))
+                .with("relayedTo", orNull(row.relayedTo()));
     }
 
-    /** Returns the mute state, with the remaining throttle time if the connection is throttled. */
+    private static @Nullable Integer orNull(int id) {
+        return id < 0 ? null : id;
+    }
+
+    /** Returns the mute state, with the remaining throttle time and the other broker if the connection has them. */
     private static String state(ConnectionRow row) {
-        return row.throttledMs() == 0
-                ? row.muteState()
-                : row.muteState() + " for " + DurationText.text(row.throttledMs());
+        if (row.relayedTo() >= 0) {
+            return "relayed to broker " + row.relayedTo();
+        }
+        return row.muteState()
+                + (row.throttledMs() == 0 ? "" : " for " + DurationText.text(row.throttledMs()))
+                + (row.relayedFrom() < 0 ? "" : ", relayed from broker " + row.relayedFrom());
     }
 
     @Command(
@@ -129,7 +145,7 @@ public final class ConnectionCommands implements CommandSet {
 
     private boolean isThere(String id) {
         return transports.stream()
-                .flatMap(transport -> transport.getValue().connections().stream())
+                .flatMap(transport -> all(transport.getValue()))
                 .anyMatch(row -> row.id().equals(id));
     }
 }

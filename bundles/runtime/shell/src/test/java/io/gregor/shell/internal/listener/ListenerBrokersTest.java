@@ -39,7 +39,7 @@ class ListenerBrokersTest implements Peers {
         Object reply =
                 switch (JsonPayload.read(payload, ListenerCall.class).step()) {
                     case REPORT, CONFIRM -> new BrokerReport(List.of(), ownListeners, ownKeys, Map.of());
-                    case PREPARE -> new ListenerCall.Planned(Map.of(), null);
+                    case PREPARE -> new ListenerCall.Planned(Map.of(), null, null);
                     case RELEASE ->
                         new ListenerCall.Released(
                                 isInDoubt ? List.of("doubt of " + nodeId) : List.of(), null, List.of());

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class PlannedAddressesTest {
     @Test
     void refusesTwoBrokersWithOneAdvertisedAddress() {
-        ListenerCall.Planned same = new ListenerCall.Planned(Map.of("EXT", "lb:9094"), null);
+        ListenerCall.Planned same = new ListenerCall.Planned(Map.of("EXT", "lb:9094"), null, null);
 
         assertThatThrownBy(new PlannedAddresses(new TreeMap<>(Map.of(1, same, 2, same)))::check)
                 .hasMessageContaining("broker=1,2 would both advertise listener=EXT as lb:9094");
@@ -34,6 +35,16 @@ class PlannedAddressesTest {
     }
 
     private static PlannedAddresses movedTo(int port) {
-        return new PlannedAddresses(new TreeMap<>(Map.of(2, new ListenerCall.Planned(Map.of(), "127.0.0.1:" + port))));
+        return new PlannedAddresses(
+                new TreeMap<>(Map.of(2, new ListenerCall.Planned(Map.of(), "127.0.0.1:" + port, null))));
+    }
+
+    @Test
+    void brokersThatRelayNeedNamesOfTheirOwnWhateverTheirPorts() {
+        PlannedAddresses plans = new PlannedAddresses(new TreeMap<>(Map.of(
+                1, new ListenerCall.Planned(Map.of("EXT", "kafka.example.com:9101"), null, List.of("EXT")),
+                2, new ListenerCall.Planned(Map.of("EXT", "KAFKA.example.com:9102"), null, List.of("EXT")))));
+
+        assertThatThrownBy(plans::check).hasMessageContaining("broker=1,2 advertise listener=EXT with the same name");
     }
 }

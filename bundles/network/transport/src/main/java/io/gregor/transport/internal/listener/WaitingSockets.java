@@ -1,9 +1,8 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.transport.internal.limits.IdleWheel;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -18,32 +17,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The sockets of trusted proxies until their {@link ProxyHeader} is read. Owned by the acceptor thread. */
-final class ProxiedSockets {
+/** Accepted sockets until their {@link Preamble} is read. Owned by the acceptor thread. */
+final class WaitingSockets {
     static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
     static final int MAX_WAITING = 1_024;
 
     /** A socket that holds a slot of its listener. */
-    record Waiting(AcceptTarget to, SocketChannel socket, ProxyHeader header, long dueNs) {}
+    record Waiting(AcceptTarget to, SocketChannel socket, Preamble preamble, long dueNs) {}
 
-    record Known(Waiting from, InetSocketAddress client) {}
+    record Known(Waiting from, Route route) {}
 
     private final Selector selector;
     private final BiConsumer<Waiting, String> refuse;
     private final Set<Waiting> waiting = new LinkedHashSet<>();
     private final Queue<Known> known = new ArrayDeque<>();
 
-    /** {@code refuse} closes a socket; the reason is empty if the proxy has closed it, as a health check does. */
-    ProxiedSockets(Selector selector, BiConsumer<Waiting, String> refuse) {
+    /** {@code refuse} closes a socket; the reason is empty if the peer has closed it, as a health check does. */
+    WaitingSockets(Selector selector, BiConsumer<Waiting, String> refuse) {
         this.selector = selector;
         this.refuse = refuse;
     }
 
-    void add(AcceptTarget to, SocketChannel socket, InetSocketAddress proxy, long nowNs) {
+    void add(AcceptTarget to, SocketChannel socket, Preamble preamble, long nowNs) {
         if (waiting.size() == MAX_WAITING) {
-            drop(waiting.iterator().next(), "is late");
+            dropOldest();
         }
-        Waiting one = new Waiting(to, socket, new ProxyHeader(proxy), nowNs + LIMIT_NS);
+        Waiting one = new Waiting(to, socket, preamble, nowNs + LIMIT_NS);
         waiting.add(one);
         read(one);
     }
@@ -52,16 +51,16 @@ final class ProxiedSockets {
     void read(Waiting one) {
         try {
             one.socket().configureBlocking(false);
-            InetSocketAddress client = one.header().read(one.socket());
-            if (client == null) {
+            Route route = one.preamble().read(one.socket());
+            if (route == null) {
                 one.socket().register(selector, SelectionKey.OP_READ, one);
             } else {
                 Optional.ofNullable(one.socket().keyFor(selector)).ifPresent(SelectionKey::cancel);
                 waiting.remove(one);
-                known.add(new Known(one, client));
+                known.add(new Known(one, route));
             }
         } catch (ProtocolException wrong) {
-            drop(one, String.valueOf(wrong.getMessage()));
+            drop(one, one.preamble().reason(String.valueOf(wrong.getMessage())));
         } catch (IOException closed) {
             drop(one, "");
         }
@@ -71,7 +70,7 @@ final class ProxiedSockets {
         return !known.isEmpty();
     }
 
-    /** The next socket whose header is complete. */
+    /** The next socket whose preamble is complete. */
     @Nullable
     Known poll() {
         return known.poll();
@@ -84,7 +83,7 @@ final class ProxiedSockets {
 
     void closeDue(long nowNs) {
         while (!waiting.isEmpty() && nowNs - nextNs() >= 0) {
-            drop(waiting.iterator().next(), "is late");
+            dropOldest();
         }
     }
 
@@ -94,13 +93,13 @@ final class ProxiedSockets {
         known.clear();
     }
 
-    private void drop(Waiting one, String fault) {
+    private void dropOldest() {
+        Waiting oldest = waiting.iterator().next();
+        drop(oldest, oldest.preamble().reason("is late"));
+    }
+
+    private void drop(Waiting one, String reason) {
         waiting.remove(one);
-        refuse.accept(
-                one,
-                fault.isEmpty()
-                        ? ""
-                        : "its PROXY header " + fault + "; have the load balancer send one, or take it out of "
-                                + GregorConfigs.PROXY_PROTOCOL_ADDRESSES_CONFIG);
+        refuse.accept(one, reason);
     }
 }

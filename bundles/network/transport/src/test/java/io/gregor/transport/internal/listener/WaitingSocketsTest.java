@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ProxiedSocketsTest {
+class WaitingSocketsTest {
     @Test
     @SuppressWarnings("NullAway") // only the caller uses the listener
     void silentProxyIsRefusedAtTheLimitAndOneThatClosesIsNotLogged() throws IOException {
@@ -22,20 +22,20 @@ class ProxiedSocketsTest {
                         ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
                 SocketChannel proxy = SocketChannel.open(server.getLocalAddress());
                 SocketChannel socket = server.accept()) {
-            ProxiedSockets proxied = new ProxiedSockets(selector, (one, reason) -> reasons.add(reason));
+            WaitingSockets waiting = new WaitingSockets(selector, (one, reason) -> reasons.add(reason));
             InetSocketAddress peer = (InetSocketAddress) proxy.getLocalAddress();
-            for (int i = 0; i < ProxiedSockets.MAX_WAITING; i++) {
-                proxied.add(null, socket, peer, 0);
+            for (int i = 0; i < WaitingSockets.MAX_WAITING; i++) {
+                waiting.add(null, socket, new Preamble("LB", peer, true, null), 0);
             }
-            proxied.closeDue(ProxiedSockets.LIMIT_NS - 1);
+            waiting.closeDue(WaitingSockets.LIMIT_NS - 1);
             assertThat(reasons).isEmpty();
-            proxied.add(null, socket, peer, 1);
+            waiting.add(null, socket, new Preamble("LB", peer, true, null), 1);
             assertThat(reasons).as("the oldest makes room").hasSize(1);
-            proxied.closeDue(ProxiedSockets.LIMIT_NS);
-            assertThat(reasons).hasSize(ProxiedSockets.MAX_WAITING).allMatch(reason -> reason.contains("is late"));
+            waiting.closeDue(WaitingSockets.LIMIT_NS);
+            assertThat(reasons).hasSize(WaitingSockets.MAX_WAITING).allMatch(reason -> reason.contains("is late"));
 
             proxy.shutdownOutput();
-            selector.select(key -> proxied.read((ProxiedSockets.Waiting) key.attachment()));
+            selector.select(key -> waiting.read((WaitingSockets.Waiting) key.attachment()));
             assertThat(reasons).endsWith("");
         }
     }

@@ -1,0 +1,177 @@
+package io.gregor.relay;
+
+import io.gregor.api.shell.RollbackGuard;
+import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.LiveConfig;
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
+import io.gregor.internal.cluster.PeerException;
+import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
+import io.gregor.internal.transport.ConnectionRouter;
+import io.gregor.internal.transport.TransportView;
+import io.gregor.relay.internal.BoundAddresses;
+import io.gregor.relay.internal.BrokerNames;
+import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.keys.ListenerKey;
+import io.gregor.shared.metadata.GregorNodes;
+import io.gregor.shared.network.RelayRules;
+import io.gregor.shared.text.Printable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.image.ClusterImage;
+import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.network.SocketServerConfigs;
+import org.jspecify.annotations.Nullable;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicy;
+
+/**
+ * Judges a change of a relaying listener by what the other brokers have, and by who uses it. The transport applies the change, and has
+ * the {@link RelayRules} for one node. Shared: any thread.
+ */
+@Component(immediate = true)
+public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
+    private static final Pattern WITHOUT_RELAY = Pattern.compile("0\\.[0-4](\\D.*)?");
+    private static final int NAMED_CLIENTS = 5;
+
+    private final NodeConfig fixed;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig live;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable Peers peers;
+
+    @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable KRaftMetadataCache metadata;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable TransportView transport;
+
+    @Activate
+    public RelayChanges(@Reference NodeConfig fixed) {
+        this.fixed = fixed;
+    }
+
+    @Override
+    public boolean owns(String key) {
+        return fixed.roles().contains(Role.BROKER)
+                && (key.equals(SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG)
+                        || ListenerKey.of(key)
+                                .filter(own -> own.setting().equals(GregorConfigs.RELAY_ENABLE_CONFIG))
+                                .isPresent());
+    }
+
+    @Override
+    public PreparedChange prepare(ConfigChange change) {
+        KRaftMetadataCache cache = metadata;
+        if (change.isReplay() || cache == null) {
+            return PreparedChange.of(() -> {});
+        }
+        // What one node can tell is the plainer reason.
+        change.after().listeners(Role.BROKER).forEach(bound -> RelayRules.check(bound, change.after()));
+        ClusterImage cluster = cache.currentImage().cluster();
+        List<String> before = RelayRules.listeners(change.before());
+        List<String> after = RelayRules.listeners(change.after());
+        for (String listener : after) {
+            String name = RelayRules.advertisedName(change.after(), listener);
+            if (!before.contains(listener) || !name.equals(RelayRules.advertisedName(change.before(), listener))) {
+                new BrokerNames(cluster, listener)
+                        .conflict(name, fixed.nodeId())
+                        .ifPresent(conflict -> {
+                            throw new ConfigException(conflict);
+                        });
+            }
+        }
+        after.stream()
+                .filter(listener -> !before.contains(listener))
+                .findFirst()
+                .ifPresent(listener -> checkBrokers(cluster, listener));
+        List<String> warnings = change.after().listeners(Role.BROKER).stream()
+                .map(Endpoint::listener)
+                .filter(listener -> before.contains(listener) && !after.contains(listener))
+                .flatMap(listener -> usersOf(listener).stream())
+                .toList();
+        return new PreparedChange() {
+            @Override
+            public CompletableFuture<String> commit() {
+                return CompletableFuture.completedFuture("");
+            }
+
+            @Override
+            public void undo() {
+                // nothing was opened
+            }
+
+            @Override
+            public List<String> warnings() {
+                return warnings;
+            }
+        };
+    }
+
+    /** A broker that does not respond passes, because the command has its own rule for that. */
+    private void checkBrokers(ClusterImage cluster, String listener) {
+        String subject = RelayRules.key(listener) + "=true cannot work with broker=";
+        GregorNodes.brokersWithoutRelay(cluster).stream().findFirst().ifPresent(id -> {
+            throw new ConfigException(
+                    subject + id + ", which runs Kafka or a release of Gregor before 0.5; upgrade or unregister it");
+        });
+        Peers calls = peers;
+        if (calls == null) {
+            return;
+        }
+        Map<Integer, CompletableFuture<BoundAddresses>> replies = new TreeMap<>();
+        cluster.brokers().values().stream()
+                .filter(broker -> broker.id() != fixed.nodeId() && !broker.fenced())
+                .forEach(broker -> replies.put(broker.id(), BoundAddresses.ask(calls, broker.id())));
+        replies.forEach((id, reply) -> {
+            Throwable fault = reply.handle((addresses, failed) -> failed).join();
+            if (fault != null
+                    && fault.getCause() instanceof PeerException known
+                    && known.kind() != PeerException.Kind.UNREACHABLE) {
+                throw new ConfigException(subject + id + ": " + known.reason());
+            }
+        });
+    }
+
+    /** Names the clients whose connections come from another broker. Each broker names those that it serves. */
+    private Optional<String> usersOf(String listener) {
+        TransportView view = transport;
+        List<String> clients = Stream.ofNullable(view)
+                .flatMap(known -> known.connections().stream())
+                .filter(row -> row.listener().equals(listener) && row.relayedFrom() != ConnectionRouter.NO_BROKER)
+                .map(row -> "client=" + Printable.of(row.clientId()) + " principal=" + Printable.of(row.principal()))
+                .distinct()
+                .sorted()
+                .toList();
+        return clients.isEmpty()
+                ? Optional.empty()
+                : Optional.of("broker=" + fixed.nodeId() + ": without the relay, these clients of listener=" + listener
+                        + " reach the wrong broker when they connect again, unless each name leads to its own: "
+                        + Printable.firstOf(clients, NAMED_CLIENTS, ", "));
+    }
+
+    @Override
+    public Optional<String> objection(String release) {
+        LiveConfig config = live;
+        List<String> listeners = RelayRules.listeners(config == null ? fixed : config.current());
+        return listeners.isEmpty() || !WITHOUT_RELAY.matcher(release).matches()
+                ? Optional.empty()
+                : Optional.of("that release has no relay, so the clients of listener=" + String.join(",", listeners)
+                        + " would reach the wrong brokers; give each broker an address of its own, and unset "
+                        + GregorConfigs.RELAY_ENABLE_CONFIG);
+    }
+}

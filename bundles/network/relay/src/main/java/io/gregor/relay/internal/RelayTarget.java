@@ -1,0 +1,4 @@
+package io.gregor.relay.internal;
+
+/** One listener of another broker. Immutable. */
+public record RelayTarget(String listener, int brokerId) {}
