@@ -19,7 +19,6 @@ import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.PluginClassUser;
 import io.gregor.internal.plugin.PluginClasses;
 import io.gregor.internal.plugin.PluginsStarted;
-import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.internal.resident.transport.TransportState;
 import io.gregor.internal.transport.ConnectionControl;
@@ -40,8 +39,6 @@ import io.gregor.transport.internal.listener.ListenerLogins;
 import io.gregor.transport.internal.listener.SocketServer;
 import io.gregor.transport.internal.login.LoginStore;
 import io.gregor.transport.internal.security.SecurityServices;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.metrics.Metrics;
@@ -78,7 +75,7 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
         immediate = true,
         configurationPid = Configurations.ROLE,
         configurationPolicy = ConfigurationPolicy.REQUIRE)
-public final class RoleListeners implements FrameworkListener, BundleUse {
+public final class RoleListeners implements FrameworkListener {
     private final Handover handover;
     private final SecurityServices security = new SecurityServices();
     private final BundleContext context;
@@ -345,22 +342,6 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         advance(false);
     }
 
-    @Override
-    public List<String> listenersOf(long bundleId) {
-        return socketServer.listenersOf(bundleId);
-    }
-
-    @Override
-    public long inUse(long bundleId) {
-        return transport.securityBundles().inUse(bundleId);
-    }
-
-    @Override
-    public void servingStates(Map<Long, ServingState> servingStates) {
-        security.servingStates(servingStates);
-        advance(false);
-    }
-
     /** Threads and handshake tasks go on after this component has left its sockets, and still need its services. */
     private void unlessLeft(Runnable unbinding) {
         if (!hasLeft) {
@@ -374,7 +355,7 @@ public final class RoleListeners implements FrameworkListener, BundleUse {
         registrations.add(ConnectionControl.class, transport.processors());
         registrations.add(RequestGate.class, transport.gate());
         registrations.add(NodeReconfigurable.class, dynamic);
-        registrations.add(BundleUse.class, this);
+        registrations.add(BundleUse.class, new SecurityUse(socketServer, security, () -> advance(false)));
         registrations.add(PluginClassUser.class, socketServer::prepareClasses);
     }
 

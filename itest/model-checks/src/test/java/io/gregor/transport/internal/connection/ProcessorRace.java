@@ -9,6 +9,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.request.OutgoingResponse;
 import io.gregor.internal.resident.transport.Mailbox;
 import io.gregor.internal.resident.transport.RefCounted;
+import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.modelchecks.MemorySelectorProvider;
 import io.gregor.modelchecks.ModelCheck;
 import io.gregor.testing.Fake;
@@ -126,7 +127,10 @@ public abstract class ProcessorRace {
         SecureChannel channel =
                 new SecureChannel(security, CHANNELS.layer().part().open(security), CHANNELS, 0);
         AcceptedSocket accepted = new AcceptedSocket(
-                socket, new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), QUOTA, TRANSPORT.socketBuffers());
+                socket,
+                Route.direct(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)),
+                QUOTA,
+                TRANSPORT.socketBuffers());
         ClientConnection made = new ClientConnection(
                 new ClientConnection.Parts("client", CHANNELS, accepted, key, channel, new Mailbox()),
                 first,
