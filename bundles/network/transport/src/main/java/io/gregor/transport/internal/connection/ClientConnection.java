@@ -6,6 +6,7 @@ import io.gregor.internal.request.ForceCompletable;
 import io.gregor.internal.request.OutgoingResponse;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.resident.transport.Mailbox;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.login.ConnectionLogin;

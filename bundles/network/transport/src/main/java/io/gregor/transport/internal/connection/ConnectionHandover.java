@@ -3,6 +3,8 @@ package io.gregor.transport.internal.connection;
 import io.gregor.engine.network.DelegatingSelectionKey;
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionRouter.Route;
+import io.gregor.transport.internal.TransportSettings;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import io.gregor.transport.internal.limits.SocketBuffers;
 import io.gregor.transport.internal.security.ConnectionSecurity;

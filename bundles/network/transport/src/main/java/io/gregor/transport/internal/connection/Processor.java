@@ -2,6 +2,7 @@ package io.gregor.transport.internal.connection;
 
 import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.TransportView.ProcessorTotals;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.IdleWheel;
 import io.gregor.transport.internal.security.ListenerChannels;
 import io.gregor.transport.internal.thread.OwnerThread;

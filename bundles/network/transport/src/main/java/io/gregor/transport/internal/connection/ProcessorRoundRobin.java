@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 

@@ -4,6 +4,8 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.RelayedConnection;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
+import io.gregor.transport.internal.TransportSettings;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import io.gregor.transport.internal.limits.ExcessConnections;
 import io.gregor.transport.internal.limits.SocketBuffers;

@@ -5,6 +5,7 @@ import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.internal.transport.RelayedConnection;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
 import io.gregor.shared.network.RelayRules;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
 import java.util.Collection;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import io.gregor.internal.node.NodeFaults;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.request.FrameIntake;
 import io.gregor.transport.internal.DynamicServiceHolder;
+import io.gregor.transport.internal.TransportSettings;
 import io.gregor.transport.internal.limits.ConnectionQuotas;
 import io.gregor.transport.internal.limits.ConnectionRateQuotas;
 import io.gregor.transport.internal.limits.ExcessConnections;

@@ -1,6 +1,6 @@
 package io.gregor.transport.internal.listener;
 
-import io.gregor.transport.internal.connection.TransportSettings;
+import io.gregor.transport.internal.TransportSettings;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -16,6 +16,7 @@ import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.testing.Fake;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.transport.NoAuthenticators;
+import io.gregor.transport.internal.limits.AcceptedSocket;
 import io.gregor.transport.internal.limits.ConnectionQuotas;
 import io.gregor.transport.internal.limits.QuotaSettings;
 import io.gregor.transport.internal.security.HandshakeExecutor;

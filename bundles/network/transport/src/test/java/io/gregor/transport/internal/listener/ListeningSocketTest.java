@@ -3,7 +3,7 @@ package io.gregor.transport.internal.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gregor.transport.internal.connection.TransportSettings;
+import io.gregor.transport.internal.TransportSettings;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;

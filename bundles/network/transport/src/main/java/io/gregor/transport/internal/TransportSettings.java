@@ -1,4 +1,4 @@
-package io.gregor.transport.internal.connection;
+package io.gregor.transport.internal;
 
 import io.gregor.shared.keys.GregorConfigs;
 import org.apache.kafka.server.config.AbstractKafkaConfig;

@@ -1,9 +1,7 @@
-package io.gregor.transport.internal.connection;
+package io.gregor.transport.internal.limits;
 
 import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.transport.internal.limits.ConnectionQuotas.ListenerQuota;
-import io.gregor.transport.internal.limits.SocketBufferBudget;
-import io.gregor.transport.internal.limits.SocketBuffers;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -59,31 +57,31 @@ public final class AcceptedSocket {
     }
 
     /** Returns what the acceptor has read, and forgets it. */
-    ByteBuffer takeGreeting() {
+    public ByteBuffer takeGreeting() {
         Route read = route;
         route = new Route(read.client(), read.from(), read.to(), ByteUtils.EMPTY_BUF);
         return read.read();
     }
 
-    InetSocketAddress client() {
+    public InetSocketAddress client() {
         return route.client();
     }
 
-    ListenerQuota quota() {
+    public ListenerQuota quota() {
         return quota;
     }
 
     /** One thread at a time may use them. */
-    SocketBuffers buffers() {
+    public SocketBuffers buffers() {
         return buffers;
     }
 
-    boolean isGone() {
+    public boolean isGone() {
         return state.get() == State.CLOSED;
     }
 
     /** Marks the socket for closing because there are too many connections; false if already marked or closed. */
-    boolean evict() {
+    public boolean evict() {
         return state.compareAndSet(State.OPEN, State.EVICTED);
     }
 
