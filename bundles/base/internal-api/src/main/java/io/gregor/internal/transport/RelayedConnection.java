@@ -138,9 +138,13 @@ public final class RelayedConnection {
     }
 
     /** Sets the lease, and forgets that of an earlier transport. */
-    public synchronized void lease(Lease next) {
-        lease = next;
-        if (isClosed) {
+    public void lease(Lease next) {
+        boolean isLate;
+        synchronized (this) {
+            lease = next;
+            isLate = isClosed;
+        }
+        if (isLate) {
             next.release();
         }
     }
@@ -160,14 +164,18 @@ public final class RelayedConnection {
     }
 
     /** Closes both sockets at once. Returns false if they were closed already. */
-    public synchronized boolean close() {
-        if (isClosed) {
-            return false;
+    public boolean close() {
+        Lease held;
+        synchronized (this) {
+            if (isClosed) {
+                return false;
+            }
+            isClosed = true;
+            held = lease();
         }
-        isClosed = true;
         Utils.closeQuietly(clientSocket, "relayed socket");
         Utils.closeQuietly(targetSocket, "relayed socket");
-        lease().release();
+        held.release();
         return true;
     }
 }

@@ -72,7 +72,7 @@ final class Dial implements RelayLoop.Work {
                 throw new ProtocolException("it refuses the proof, so it is another broker, or has another "
                         + GregorConfigs.CLUSTER_SECRET_CONFIG);
             }
-            key.interestOps(0); // its pump may be on this loop or on another
+            key.interestOps(0);
             loop.remove(this);
             accepted.complete(open);
         }

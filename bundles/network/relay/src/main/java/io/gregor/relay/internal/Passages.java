@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Leads each relayed connection to its target, and then gives it to a {@link Pump}. It starts threads only when it needs them. Shared: any thread. */
 public final class Passages {
     private static final Logger LOGGER = LoggerFactory.getLogger(Passages.class);
-    private static final int MAX_LOOPS = 8;
+    private static final int LOOPS = Math.min(8, (Runtime.getRuntime().availableProcessors() + 1) / 2);
 
     private final RelayProof proofs;
     private final RelayMetrics metrics;
@@ -37,11 +37,7 @@ public final class Passages {
     private final LogPause logPause = new LogPause(Duration.ofSeconds(10), System::nanoTime);
 
     @GuardedBy("this")
-    private final @Nullable RelayLoop[] loops =
-            new RelayLoop[Math.min(MAX_LOOPS, (Runtime.getRuntime().availableProcessors() + 1) / 2)];
-
-    @GuardedBy("this")
-    private int turn;
+    private final @Nullable RelayLoop[] loops = new RelayLoop[LOOPS];
 
     private volatile boolean isStopped;
 
@@ -111,12 +107,12 @@ public final class Passages {
     private CompletableFuture<SocketChannel> dial(
             RelayTarget target, InetSocketAddress address, @Nullable InetSocketAddress client) {
         Dial dial = new Dial(proofs, target, address, client);
-        begin(dial);
+        begin(dial, client);
         return dial.accepted();
     }
 
     private void pump(RelayedConnection connection, RelayMetrics.Counts counts) {
-        begin(new Pump(connection, counts, () -> forget(connection, counts)));
+        begin(new Pump(connection, counts, () -> forget(connection, counts)), connection.client());
     }
 
     private void giveUp(RelayedConnection connection, RelayMetrics.Counts counts, String reason) {
@@ -140,25 +136,25 @@ public final class Passages {
         }
     }
 
-    private void begin(RelayLoop.Work work) {
+    /** A connection is dialed and pumped by one loop, because its socket closes only once every selector has let it go. */
+    private void begin(RelayLoop.Work work, @Nullable InetSocketAddress client) {
         try {
-            nextLoop().ifPresent(loop -> loop.add(work));
+            loop(Math.floorMod(System.identityHashCode(client), LOOPS)).ifPresent(loop -> loop.add(work));
         } catch (IOException noSelector) {
             work.fail(noSelector);
         }
     }
 
     /** Empty once it is stopped. */
-    private synchronized Optional<RelayLoop> nextLoop() throws IOException {
+    private synchronized Optional<RelayLoop> loop(int index) throws IOException {
         if (isStopped) {
             return Optional.empty();
         }
-        turn = (turn + 1) % loops.length;
-        RelayLoop loop = loops[turn];
+        RelayLoop loop = loops[index];
         if (loop == null || loop.hasEnded()) {
-            loop = new RelayLoop("gregor-relay-" + turn);
+            loop = new RelayLoop("gregor-relay-" + index);
             loop.start();
-            loops[turn] = loop;
+            loops[index] = loop;
         }
         return Optional.of(loop);
     }

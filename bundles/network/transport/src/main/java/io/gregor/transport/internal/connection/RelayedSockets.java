@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.internal.transport.RelayedConnection;
@@ -141,7 +142,11 @@ public final class RelayedSockets {
         return drain(candidates().toList(), timeoutMs);
     }
 
+    /** What follows a drain may block, so it does not run on the relay's thread. */
     private CompletableFuture<String> drain(List<RelayedSocket> ending, long timeoutMs) {
+        if (ending.isEmpty()) {
+            return CompletableFuture.completedFuture("");
+        }
         long nowNs = transport.time().nanoseconds();
         RelayedConnection.Drain order =
                 new RelayedConnection.Drain(nowNs, nowNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs));
@@ -149,9 +154,11 @@ public final class RelayedSockets {
         return CompletableFuture.allOf(
                         ending.stream().map(RelayedSocket::released).toArray(CompletableFuture<?>[]::new))
                 .orTimeout(timeoutMs, TimeUnit.MILLISECONDS)
-                .handle((done, late) -> {
-                    ending.forEach(socket -> socket.connection().close());
-                    return ending.isEmpty() ? "" : " relayed=" + ending.size();
-                });
+                .handleAsync(
+                        (done, late) -> {
+                            ending.forEach(socket -> socket.connection().close());
+                            return " relayed=" + ending.size();
+                        },
+                        work -> EngineThread.daemon("gregor-relay-drain", work).start());
     }
 }

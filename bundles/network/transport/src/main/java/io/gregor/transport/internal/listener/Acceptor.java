@@ -241,7 +241,7 @@ final class Acceptor implements Runnable {
     /** Gives the preambles on their way a moment, before the processors that would take their sockets end. */
     private void finishWaiting(SelectionKey key) throws IOException, InterruptedException {
         long endNs = transport.time().nanoseconds() + LAST_HEADERS_NS;
-        while (admission.waiting().nextNs() != IdleWheel.NEVER
+        while (admission.waiting().nextNs(false) != IdleWheel.NEVER
                 && !thread.isInterrupted()
                 && endNs - transport.time().nanoseconds() > 0) {
             key.interestOps(0);

@@ -69,7 +69,7 @@ final class ConnectionAdmission {
 
     /** The acceptor's select timeout; 0 means no timeout. */
     long untilNextMs(long nowNs) {
-        long nextNs = Math.min(throttled.nextNs(), waiting.nextNs());
+        long nextNs = Math.min(throttled.nextNs(), waiting.nextNs(isBlocked()));
         if (isBlocked() && pausedUntilNs - nowNs > 0) {
             nextNs = Math.min(nextNs, pausedUntilNs);
         }
@@ -79,7 +79,7 @@ final class ConnectionAdmission {
     /** Closes throttled sockets whose throttle time has passed, and those whose preamble is late. */
     void closeDue() {
         throttled.closeDue(time.nanoseconds());
-        waiting.closeDue(time.nanoseconds());
+        waiting.closeDue(time.nanoseconds(), isBlocked());
     }
 
     /** Closes all sockets that it holds. */

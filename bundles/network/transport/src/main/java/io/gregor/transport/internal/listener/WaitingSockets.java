@@ -20,10 +20,14 @@ import org.jspecify.annotations.Nullable;
 /** Accepted sockets until their {@link Preamble} is read. Owned by the acceptor thread. */
 final class WaitingSockets {
     static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** The limit while the listener is full. The limits of addresses do not apply yet, so one client could hold all its slots. */
+    static final long CROWDED_LIMIT_NS = TimeUnit.SECONDS.toNanos(1);
+
     static final int MAX_WAITING = 1_024;
 
     /** A socket that holds a slot of its listener. */
-    record Waiting(AcceptTarget to, SocketChannel socket, Preamble preamble, long dueNs) {}
+    record Waiting(AcceptTarget to, SocketChannel socket, Preamble preamble, long sinceNs) {}
 
     record Known(Waiting from, Route route) {}
 
@@ -42,7 +46,7 @@ final class WaitingSockets {
         if (waiting.size() == MAX_WAITING) {
             dropOldest();
         }
-        Waiting one = new Waiting(to, socket, preamble, nowNs + LIMIT_NS);
+        Waiting one = new Waiting(to, socket, preamble, nowNs);
         waiting.add(one);
         read(one);
     }
@@ -77,12 +81,14 @@ final class WaitingSockets {
     }
 
     /** When the oldest is late. */
-    long nextNs() {
-        return waiting.isEmpty() ? IdleWheel.NEVER : waiting.iterator().next().dueNs();
+    long nextNs(boolean isCrowded) {
+        return waiting.isEmpty()
+                ? IdleWheel.NEVER
+                : waiting.iterator().next().sinceNs() + (isCrowded ? CROWDED_LIMIT_NS : LIMIT_NS);
     }
 
-    void closeDue(long nowNs) {
-        while (!waiting.isEmpty() && nowNs - nextNs() >= 0) {
+    void closeDue(long nowNs, boolean isCrowded) {
+        while (!waiting.isEmpty() && nowNs - nextNs(isCrowded) >= 0) {
             dropOldest();
         }
     }
