@@ -1,5 +1,6 @@
 package io.gregor.metadata;
 
+import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.handover.Slot;
@@ -18,6 +19,7 @@ import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.QuorumEndpoints;
 import io.gregor.metadata.internal.RaftNode;
 import io.gregor.metadata.internal.VoterAddress;
+import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.services.ServiceRegistrations;
 import java.net.UnknownHostException;
 import java.util.Collection;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.metrics.Metrics;
@@ -71,6 +74,7 @@ public final class RaftMember implements QuorumMember {
     private volatile Collection<Endpoint> listeners = List.of();
     private volatile @Nullable VoterAddress address;
     private volatile @Nullable RaftNode raft;
+    private volatile Supplier<NodeConfig> current;
 
     /** Stores the dependencies; {@link #activate} starts the work. */
     @Activate
@@ -89,6 +93,7 @@ public final class RaftMember implements QuorumMember {
         this.faults = faults;
         this.metrics = metrics;
         this.health = health;
+        current = () -> config;
         endpoints = new QuorumEndpoints(slot.left());
         security = OutgoingSecurity.inheriting(
                 slot.left().map(RaftState::config), config, OutgoingSettings::toControllers, () -> classes.loader());
@@ -110,6 +115,17 @@ public final class RaftMember implements QuorumMember {
     }
 
     void unbindClasses(PluginClasses removed) {}
+
+    /** The dynamic values come from the metadata log, and so later than Raft. They are kept after unbinding. */
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void bindLiveConfig(LiveConfig live) {
+        current = live::current;
+    }
+
+    void unbindLiveConfig(LiveConfig removed) {
+        NodeConfig last = current.get();
+        current = () -> last;
+    }
 
     /** Receives the controller's bound ports. On a controller, the configuration makes this reference mandatory. */
     @Reference(
@@ -174,6 +190,7 @@ public final class RaftMember implements QuorumMember {
             RaftNode node = new RaftNode(config, identity, metrics, endpoints, security, left);
             raft = node;
             node.reportTo(faults.fatal("raft manager"), health::ignoredStaticVoters);
+            node.electEarlyWhile(() -> current.get().values().getBoolean(GregorConfigs.EARLY_FENCING_ENABLE_CONFIG));
             if (left.isEmpty()) {
                 node.start();
             }

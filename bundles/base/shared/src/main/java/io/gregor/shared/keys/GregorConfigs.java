@@ -155,7 +155,7 @@ public final class GregorConfigs {
                     ConfigDef.Type.BOOLEAN,
                     true,
                     ConfigDef.Importance.MEDIUM,
-                    "Whether the active controller fences a broker whose process is gone before its session expires.")
+                    "Whether the quorum fences a broker, or replaces an active controller, as soon as its process is gone.")
             .define(
                     LISTENER_DRAIN_TIMEOUT_MS_CONFIG,
                     ConfigDef.Type.LONG,

@@ -72,6 +72,11 @@ public enum Ports {
         return CompletableFuture.supplyAsync(() -> of(ownAddresses(brokers, brokerId)), Ports::start);
     }
 
+    /** Tries all addresses of the host. Does not block. */
+    public static CompletableFuture<Ports> at(String host, int port) {
+        return CompletableFuture.supplyAsync(() -> of(addresses(host, port)), Ports::start);
+    }
+
     /** Whether one of the broker's listeners has this address. Blocks for the look-up of their names. */
     public static boolean isAt(BrokerRegistration broker, InetAddress host) {
         return broker.listeners().values().stream()
@@ -84,9 +89,12 @@ public enum Ports {
     }
 
     private static Stream<InetSocketAddress> addresses(Endpoint endpoint) {
+        return addresses(endpoint.host(), endpoint.port());
+    }
+
+    private static Stream<InetSocketAddress> addresses(String name, int port) {
         try {
-            return Stream.of(InetAddress.getAllByName(endpoint.host()))
-                    .map(host -> new InetSocketAddress(host, endpoint.port()));
+            return Stream.of(InetAddress.getAllByName(name)).map(host -> new InetSocketAddress(host, port));
         } catch (UnknownHostException onlyForClients) {
             return Stream.empty();
         }

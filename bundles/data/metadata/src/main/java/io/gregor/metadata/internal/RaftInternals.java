@@ -2,15 +2,18 @@ package io.gregor.metadata.internal;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import org.apache.kafka.raft.FollowerState;
 import org.apache.kafka.raft.KafkaRaftClient;
 import org.apache.kafka.raft.QuorumState;
 import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 
-/** Reads state of Kafka's Raft client that it has no public method for. Immutable. */
+/** Reaches state of Kafka's Raft client that it has no public method for. Immutable. */
 final class RaftInternals {
-    private static final VarHandle STATE = field("partitionState", KRaftControlRecordStateMachine.class);
-    private static final VarHandle QUORUM = field("quorum", QuorumState.class);
+    private static final VarHandle STATE =
+            field(KafkaRaftClient.class, "partitionState", KRaftControlRecordStateMachine.class);
+    private static final VarHandle QUORUM = field(KafkaRaftClient.class, "quorum", QuorumState.class);
+    private static final VarHandle FETCHED = field(FollowerState.class, "hasFetchedFromLeader", boolean.class);
 
     private RaftInternals() {}
 
@@ -28,12 +31,21 @@ final class RaftInternals {
         return (QuorumState) QUORUM.getVolatile(client);
     }
 
-    private static VarHandle field(String name, Class<?> type) {
+    /** Whether the follower rejects pre-votes, because its leader has answered a fetch. Only for the Raft thread. */
+    static boolean hasFetched(FollowerState follower) {
+        return (boolean) FETCHED.get(follower);
+    }
+
+    /** Lets the follower grant pre-votes until its leader answers again. Only for the Raft thread. */
+    static void forgetFetch(FollowerState follower) {
+        FETCHED.set(follower, false);
+    }
+
+    private static VarHandle field(Class<?> owner, String name, Class<?> type) {
         try {
-            return MethodHandles.privateLookupIn(KafkaRaftClient.class, MethodHandles.lookup())
-                    .findVarHandle(KafkaRaftClient.class, name, type);
+            return MethodHandles.privateLookupIn(owner, MethodHandles.lookup()).findVarHandle(owner, name, type);
         } catch (ReflectiveOperationException fault) {
-            throw new LinkageError("this version of Kafka has no KafkaRaftClient." + name, fault);
+            throw new LinkageError("this version of Kafka has no " + owner.getSimpleName() + "." + name, fault);
         }
     }
 }

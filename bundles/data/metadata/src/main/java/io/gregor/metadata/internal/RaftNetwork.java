@@ -24,7 +24,7 @@ import org.apache.kafka.raft.RaftUtil;
 final class RaftNetwork implements NetworkChannel {
     private final KafkaNetworkChannel kafka;
     private final NetworkChannel checked;
-    private final NetworkChannel channel;
+    private final FailedFetches channel;
     private final OutgoingSecurity security;
     private final Set<Runnable> failures = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -38,7 +38,8 @@ final class RaftNetwork implements NetworkChannel {
             OutgoingSecurity security) {
         this.kafka = opened.channel();
         this.checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
-        this.channel = new BootstrapFallback(new ServerCheck(checked, opened.client()::versions, self), quorum::voters);
+        this.channel = new FailedFetches(
+                new BootstrapFallback(new ServerCheck(checked, opened.client()::versions, self), quorum::voters));
         this.security = security;
         kafka.start();
     }
@@ -46,6 +47,10 @@ final class RaftNetwork implements NetworkChannel {
     /** The same channel without substitutes for bootstrap servers, and with the responses of other clusters. */
     NetworkChannel direct() {
         return checked;
+    }
+
+    EarlyElection.Leaders leaders() {
+        return channel;
     }
 
     @Override

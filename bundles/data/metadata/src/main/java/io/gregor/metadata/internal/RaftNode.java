@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -67,6 +68,8 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final ServerCheck.Self member;
     private final RivalSearch rivals;
     private final CommittedOffset committed;
+    private final EarlyElection election;
+    private volatile BooleanSupplier electsEarly = () -> false;
 
     /**
      * Takes the Raft client that a predecessor has left. Otherwise opens the metadata log, which recovers it where needed,
@@ -103,6 +106,8 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
             network.to(openNetwork(state.log().log()));
         }
         rivals = new RivalSearch(((RaftNetwork) network.target()).direct(), quorum);
+        election = new EarlyElection(
+                config.nodeId(), () -> voters().voterIds(), ((RaftNetwork) network.target()).leaders());
         committed = new CommittedOffset(state.log().log(), state.log().folder());
         RaftPacing pacing = new RaftPacing(client);
         state.relays().afterPoll().to(() -> afterPoll(pacing));
@@ -151,6 +156,8 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         QuorumState role = RaftInternals.quorum(client);
         if (role.isLeader()) {
             rivals.maybeAsk(role.epoch(), nowMs);
+        } else if (role.isFollower() && role.isVoter() && electsEarly.getAsBoolean()) {
+            election.advance(role.followerStateOrThrow(), Time.SYSTEM.milliseconds());
         }
         pacing.run();
     }
@@ -184,6 +191,11 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     /** This node's entry in the voter set. Use it after {@link #start}. */
     public VoterAddress address() {
         return address;
+    }
+
+    /** Turns the {@link EarlyElection} on, for as long as the condition holds. The Raft thread asks it after each poll. */
+    public void electEarlyWhile(BooleanSupplier condition) {
+        electsEarly = condition;
     }
 
     /** Sets where Raft reports to. Its general message is replaced if the disk has caused a fault. */

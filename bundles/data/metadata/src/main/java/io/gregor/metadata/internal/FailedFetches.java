@@ -1,0 +1,47 @@
+package io.gregor.metadata.internal;
+
+import io.gregor.shared.liveness.Ports;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.raft.FollowerState;
+import org.apache.kafka.raft.NetworkChannel;
+import org.apache.kafka.raft.RaftRequest;
+import org.apache.kafka.raft.RaftResponse;
+
+/** Remembers the voter whose response to Raft's last fetch is missing, for {@link EarlyElection}. Shared: any thread. */
+final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
+    private static final int NONE = -1;
+
+    private volatile int failed = NONE;
+
+    FailedFetches(NetworkChannel channel) {
+        super(channel);
+    }
+
+    @Override
+    public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
+        int voter = request.destination().id(); // negative for a bootstrap server
+        if (voter < 0 || !(request.data() instanceof FetchRequestData)) {
+            return channel.send(request);
+        }
+        return channel.send(request).whenComplete((response, fault) -> {
+            boolean isAnswered =
+                    fault == null && QuorumFetches.partition(response).isPresent();
+            failed = isAnswered ? NONE : voter;
+        });
+    }
+
+    @Override
+    public boolean hasFetchFailed(int leaderId) {
+        return failed == leaderId;
+    }
+
+    @Override
+    public CompletableFuture<Ports> probe(FollowerState follower) {
+        return follower.leaderEndpoints()
+                .address(listenerName())
+                .map(address -> Ports.at(address.getHostString(), address.getPort()))
+                .orElseGet(() -> CompletableFuture.completedFuture(Ports.SILENT));
+    }
+}
