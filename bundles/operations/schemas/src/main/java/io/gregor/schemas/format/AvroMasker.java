@@ -89,17 +89,25 @@ final class AvroMasker {
     private void record(AvroSchema schema, PathTree fields) {
         in.enter();
         budget.spend(schema.parts.length);
+        // All fields of a masked record are masked. Its tree serves many schemas, so it keeps none.
+        @Nullable
+        PathTree[] below =
+                fields.isMasked() ? null : fields.byField(schema, schema.parts.length, i -> below(schema, i, fields));
         for (int i = 0; i < schema.parts.length; i++) {
-            PathTree below = fields.child(schema.names[i]);
-            for (Map.Entry<String, Integer> alias : schema.aliases.entrySet()) {
-                PathTree former = alias.getValue() == i ? fields.child(alias.getKey()) : null;
-                // An alias shows nothing, since a producer could give any field that of a shown one.
-                PathTree masks = former == null ? null : former.withoutShown();
-                below = masks == null ? below : masks.and(below);
-            }
-            walk(schema.parts[i], below);
+            walk(schema.parts[i], below == null ? fields : below[i]);
         }
         in.leave();
+    }
+
+    private static @Nullable PathTree below(AvroSchema record, int field, PathTree fields) {
+        PathTree below = fields.child(record.names[field]);
+        for (Map.Entry<String, Integer> alias : record.aliases.entrySet()) {
+            PathTree former = alias.getValue() == field ? fields.child(alias.getKey()) : null;
+            // An alias shows nothing, since a producer could give any field that of a shown one.
+            PathTree masks = former == null ? null : former.withoutShown();
+            below = masks == null ? below : masks.and(below);
+        }
+        return below;
     }
 
     /** A block that tells its size is written without it, since the size may change. */

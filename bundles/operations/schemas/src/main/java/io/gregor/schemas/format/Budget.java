@@ -23,6 +23,15 @@ public final class Budget {
         return spent < BATCH_STEPS;
     }
 
+    long spent() {
+        return spent;
+    }
+
+    /** Takes back the steps of work that is begun again. */
+    void rewind(long earlierSpent) {
+        spent = earlierSpent;
+    }
+
     /** Throws once the record has taken too much. */
     public void spend(long steps) {
         spent += steps;

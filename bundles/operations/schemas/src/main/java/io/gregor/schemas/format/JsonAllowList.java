@@ -1,6 +1,5 @@
 package io.gregor.schemas.format;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
@@ -12,21 +11,21 @@ import org.jspecify.annotations.Nullable;
 final class JsonAllowList {
     private static final int NONE = -1;
 
-    private final JsonParser parser;
+    private final JsonTokens tokens;
     private final JsonMasker masker;
     private final byte[] bytes;
     private final Splice out;
 
-    JsonAllowList(JsonParser parser, JsonMasker masker, byte[] bytes, Splice out) {
-        this.parser = parser;
+    JsonAllowList(JsonTokens tokens, JsonMasker masker, byte[] bytes, Splice out) {
+        this.tokens = tokens;
         this.masker = masker;
         this.bytes = bytes;
         this.out = out;
     }
 
-    /** Consumes the value at which the parser stands. */
+    /** Consumes the value at which the tokens stand. */
     void walk(PathTree fields, Shape shape) throws IOException {
-        JsonToken token = parser.currentToken();
+        JsonToken token = tokens.current();
         if (token.isScalarValue()) {
             if (!stays(fields)) {
                 masker.replace(shape);
@@ -41,27 +40,27 @@ final class JsonAllowList {
     }
 
     private void items(PathTree fields, Shape shape) throws IOException {
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
+        while (tokens.next() != JsonToken.END_ARRAY) {
             walk(fields, shape);
         }
     }
 
-    /** Whether the single value at which the parser stands is copied. */
+    /** Whether the single value at which the tokens stand is copied. */
     private boolean stays(PathTree fields) throws IOException {
-        return parser.currentToken() == JsonToken.VALUE_NULL
+        return tokens.current() == JsonToken.VALUE_NULL
                 || fields.showsValue()
-                || (!fields.masksValue() && !fields.covers(parser.getText()));
+                || (!fields.masksValue() && !fields.covers(tokens.text()));
     }
 
     /** Walks an object, or the array of pairs in which JsonConverter writes a map whose keys are no texts. */
     private void members(PathTree fields, Shape shape) throws IOException {
-        boolean hasPairs = parser.currentToken() == JsonToken.START_ARRAY;
+        boolean hasPairs = tokens.current() == JsonToken.START_ARRAY;
         boolean hasKept = false;
         int droppedFrom = NONE;
-        while (!parser.nextToken().isStructEnd()) {
-            int start = start();
-            String name = hasPairs ? keyOfPair() : parser.currentName();
-            requirePair(!parser.nextToken().isStructEnd());
+        while (!tokens.next().isStructEnd()) {
+            int start = tokens.start();
+            String name = hasPairs ? keyOfPair() : tokens.text();
+            requirePair(!tokens.next().isStructEnd());
             PathTree below = name == null ? null : fields.child(name);
             Shape declared = name == null ? null : shape.fields().get(name);
             if (below != null && (declared != null || isListed(below))) {
@@ -71,15 +70,15 @@ final class JsonAllowList {
                 member(below, declared, shape);
             } else {
                 droppedFrom = droppedFrom == NONE ? start : droppedFrom;
-                parser.skipChildren();
+                tokens.skip();
             }
-            requirePair(!hasPairs || parser.nextToken() == JsonToken.END_ARRAY);
+            requirePair(!hasPairs || tokens.next() == JsonToken.END_ARRAY);
         }
-        drop(hasKept ? commaBefore(droppedFrom) : droppedFrom, start());
+        drop(hasKept ? commaBefore(droppedFrom) : droppedFrom, tokens.start());
     }
 
     private boolean isListed(PathTree fields) throws IOException {
-        return !fields.isMasked() && (parser.currentToken().isStructStart() || stays(fields));
+        return !fields.isMasked() && (tokens.current().isStructStart() || stays(fields));
     }
 
     private void member(PathTree fields, @Nullable Shape declared, Shape owner) throws IOException {
@@ -94,9 +93,9 @@ final class JsonAllowList {
 
     /** Null for a key that is a record or a list, which no path can name. */
     private @Nullable String keyOfPair() throws IOException {
-        requirePair(parser.currentToken() == JsonToken.START_ARRAY && parser.nextToken() != JsonToken.END_ARRAY);
-        String key = parser.currentToken().isScalarValue() ? parser.getText() : null;
-        parser.skipChildren();
+        requirePair(tokens.current() == JsonToken.START_ARRAY && tokens.next() != JsonToken.END_ARRAY);
+        String key = tokens.current().isScalarValue() ? tokens.text() : null;
+        tokens.skip();
         return key;
     }
 
@@ -104,10 +103,6 @@ final class JsonAllowList {
         if (!isOne) {
             throw new Violation("", "envelope: an entry of a map must be a pair");
         }
-    }
-
-    private int start() {
-        return (int) parser.currentTokenLocation().getByteOffset();
     }
 
     private int commaBefore(int member) {

@@ -1,6 +1,5 @@
 package io.gregor.schemas.format;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -38,55 +37,54 @@ final class JsonMasker {
             "");
 
     private final PlainJson json;
-    private final JsonParser parser;
+    private final JsonTokens tokens;
     private final Replacer replacer;
     private final Splice out;
 
-    JsonMasker(PlainJson json, JsonParser parser, Replacer replacer, Splice out) {
+    JsonMasker(PlainJson json, JsonTokens tokens, Replacer replacer, Splice out) {
         this.json = json;
-        this.parser = parser;
+        this.tokens = tokens;
         this.replacer = replacer;
         this.out = out;
     }
 
-    /** Consumes the value at which the parser stands. */
+    /** Consumes the value at which the tokens stand. */
     void walk(PathTree fields, Shape shape) throws IOException {
-        JsonToken token = parser.currentToken();
+        JsonToken token = tokens.current();
         if (fields.isMasked()) {
             replace(shape);
         } else if (token == JsonToken.START_OBJECT) {
-            for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
                 PathTree below = fields.child(name);
-                parser.nextToken();
                 if (below == null) {
-                    parser.skipChildren();
+                    tokens.skip();
                 } else {
                     walk(below, fieldOf(shape, name));
                 }
             }
         } else if (token == JsonToken.START_ARRAY && shape.kind() == Shape.Kind.MAP) {
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
+            while (tokens.next() != JsonToken.END_ARRAY) {
                 walkEntry(fields, shape.parts().get(0));
             }
         } else if (token == JsonToken.START_ARRAY) {
-            while (parser.nextToken() != JsonToken.END_ARRAY) {
+            while (tokens.next() != JsonToken.END_ARRAY) {
                 walk(fields, itemOf(shape));
             }
-        } else if (token != JsonToken.VALUE_NULL && fields.covers(parser.getText())) {
+        } else if (token != JsonToken.VALUE_NULL && fields.covers(tokens.text())) {
             replace(shape);
         }
     }
 
     /** JsonConverter writes a map whose keys are no texts as an array of pairs. */
     private void walkEntry(PathTree fields, Shape ofValues) throws IOException {
-        if (parser.currentToken() != JsonToken.START_ARRAY || parser.nextToken() == JsonToken.END_ARRAY) {
+        if (tokens.current() != JsonToken.START_ARRAY || tokens.next() == JsonToken.END_ARRAY) {
             throw new Violation("", "envelope: an entry of a map must be a pair");
         }
-        PathTree below = fields.child(parser.getText());
-        parser.skipChildren();
-        while (parser.nextToken() != JsonToken.END_ARRAY) {
+        PathTree below = fields.child(tokens.text());
+        tokens.skip();
+        while (tokens.next() != JsonToken.END_ARRAY) {
             if (below == null) {
-                parser.skipChildren();
+                tokens.skip();
             } else {
                 walk(below, ofValues);
             }
@@ -103,16 +101,16 @@ final class JsonMasker {
         return shape.kind() == Shape.Kind.LIST ? shape.parts().get(0) : Shape.UNKNOWN;
     }
 
-    /** Consumes and replaces the value at which the parser stands. */
+    /** Consumes and replaces the value at which the tokens stand. */
     void replace(Shape shape) throws IOException {
-        int start = (int) parser.currentTokenLocation().getByteOffset();
+        int start = tokens.start();
         byte[] next = replacement(shape);
-        out.replace(start, (int) parser.currentLocation().getByteOffset(), next);
+        out.replace(start, tokens.end(), next);
     }
 
     private byte[] replacement(Shape shape) throws IOException {
         if (!json.keepsTypes() && replacer.isConstant()) {
-            parser.skipChildren().finishToken();
+            tokens.skip();
             byte[] same = replacer.recall(shape, ANY_TOKEN);
             return same != null
                     ? same
@@ -121,14 +119,13 @@ final class JsonMasker {
                             ANY_TOKEN,
                             encoded(replacer.isNull() ? NODES.nullNode() : NODES.textNode(replacer.text(""))));
         }
-        JsonToken token = parser.currentToken();
+        JsonToken token = tokens.current();
         int form = token.isBoolean() ? JsonToken.VALUE_TRUE.id() : token.id();
         byte[] known = replacer.recall(shape, form);
         if (known != null) {
-            parser.finishToken();
             return known;
         }
-        JsonNode next = replaced(json.syntax().mapper.readTree(parser), shape);
+        JsonNode next = replaced(tokens.tree(), shape);
         // A text that must fit a pattern is made from the original.
         boolean isConstant = replacer.isConstant()
                 && token.isScalarValue()

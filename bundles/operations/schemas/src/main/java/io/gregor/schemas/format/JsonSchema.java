@@ -164,7 +164,10 @@ final class JsonSchema implements CompiledSchema {
         }
         budget.spend(bytes.length / 16);
         try {
-            JsonNode quick = wanted.isAll() ? null : pass(bytes, wanted, budget);
+            JsonNode quick = wanted.isAll()
+                    ? null
+                    : JsonTokens.<@Nullable JsonNode>read(
+                            bytes, PlainJson.Syntax.STANDARD, budget, tokens -> pass(tokens, wanted, budget));
             return quick == null ? judge(bytes, budget) : quick;
         } catch (IOException malformed) {
             throw PlainJson.violation(malformed);
@@ -186,21 +189,19 @@ final class JsonSchema implements CompiledSchema {
         return Optional.ofNullable(mistake);
     }
 
-    private @Nullable JsonNode pass(byte[] bytes, Wanted wanted, Budget budget) throws IOException {
-        try (JsonParser parser = RECORDS.createParser(bytes)) {
-            ObjectNode kept = RECORDS.createObjectNode();
-            boolean passes = parser.nextToken() == JsonToken.START_OBJECT
-                    && quickCheck.passes(parser, wanted, kept, budget)
-                    && parser.nextToken() == null;
-            budget.spend(parser.currentTokenCount());
-            return passes ? kept : null;
-        }
+    private @Nullable JsonNode pass(JsonTokens tokens, Wanted wanted, Budget budget) throws IOException {
+        ObjectNode kept = RECORDS.createObjectNode();
+        boolean passes = tokens.next() == JsonToken.START_OBJECT
+                && quickCheck.passes(tokens, wanted, kept, budget)
+                && tokens.next() == JsonToken.NOT_AVAILABLE;
+        budget.spend(tokens.count());
+        return passes ? kept : null;
     }
 
     private JsonNode judge(byte[] bytes, Budget budget) throws IOException {
         try (JsonParser parser = RECORDS.createParser(bytes)) {
             JsonNode value = RECORDS.readTree(parser);
-            PlainJson.requireOneValue(value != null, parser);
+            PlainJson.requireOneValue(value != null, new JacksonTokens(parser));
             budget.spend(parser.currentTokenCount());
             Error error = BoundedValidation.run(schema, value, budget);
             if (error != null) {

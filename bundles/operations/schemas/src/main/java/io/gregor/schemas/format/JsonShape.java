@@ -64,7 +64,7 @@ final class JsonShape {
     private static final double EXACT = 1e15;
 
     private final @Nullable Schema library;
-    private final Set<JsonToken> tokens = EnumSet.noneOf(JsonToken.class);
+    private final Set<JsonToken> allowed = EnumSet.noneOf(JsonToken.class);
     private final Set<String> choices = new HashSet<>();
     private final Map<String, Property> properties = new HashMap<>();
     private final @Nullable JsonShape others;
@@ -108,7 +108,7 @@ final class JsonShape {
                     || type.asText().equals(name)
                     || type.valueStream().anyMatch(one -> one.asText().equals(name));
             if (isAllowed && node.asBoolean(true) && (!node.has("enum") || name.equals("string"))) {
-                tokens.addAll(some);
+                allowed.addAll(some);
             }
         });
         node.path("enum").forEach(choice -> choices.add(choice.textValue()));
@@ -145,21 +145,21 @@ final class JsonShape {
                                 && node.get("enum").valueStream().allMatch(JsonNode::isTextual)));
     }
 
-    /** Reads the object at which the parser stands, and puts its wanted fields into {@code kept}. */
-    boolean passes(JsonParser parser, Wanted wanted, @Nullable ObjectNode kept, Budget budget) throws IOException {
-        if (!tokens.contains(JsonToken.START_OBJECT)) {
+    /** Reads the object at which the tokens stand, and puts its wanted fields into {@code kept}. */
+    boolean passes(JsonTokens tokens, Wanted wanted, @Nullable ObjectNode kept, Budget budget) throws IOException {
+        if (!allowed.contains(JsonToken.START_OBJECT)) {
             return false;
         }
         long seen = 0;
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
             Property property = properties.get(name);
             JsonShape shape = property == null ? others : property.shape();
             long bit = property == null ? 0 : property.bit();
-            JsonToken token = parser.nextToken();
+            JsonToken token = tokens.current();
             if ((seen & bit) != 0
                     || !((kept != null && wanted.has(name))
-                            ? keeps(shape, parser, name, kept, budget)
-                            : fits(shape, token, parser, budget))) {
+                            ? keeps(shape, tokens, name, kept, budget)
+                            : fits(shape, token, tokens, budget))) {
                 return false;
             }
             seen |= bit;
@@ -168,40 +168,44 @@ final class JsonShape {
     }
 
     private static boolean keeps(
-            @Nullable JsonShape shape, JsonParser parser, String name, ObjectNode kept, Budget budget)
+            @Nullable JsonShape shape, JsonTokens tokens, String name, ObjectNode kept, Budget budget)
             throws IOException {
-        JsonNode value = JsonSchema.RECORDS.readTree(parser);
+        JsonToken token = tokens.current();
+        if (token.isScalarValue() && (shape == null || shape.library == null)) {
+            return fits(shape, token, tokens, budget) && kept.replace(name, tokens.tree()) == null;
+        }
+        JsonNode value = tokens.tree();
         try (JsonParser again = value.traverse()) {
-            return kept.replace(name, value) == null && fits(shape, again.nextToken(), again, budget);
+            return kept.replace(name, value) == null
+                    && fits(shape, again.nextToken(), new JacksonTokens(again), budget);
         }
     }
 
     /** Without a shape, everything fits. */
-    private static boolean fits(@Nullable JsonShape shape, JsonToken token, JsonParser parser, Budget budget)
+    private static boolean fits(@Nullable JsonShape shape, JsonToken token, JsonTokens tokens, Budget budget)
             throws IOException {
         if (shape == null) {
-            parser.skipChildren();
+            tokens.skip();
             return true;
         }
         if (shape.library != null) {
-            return BoundedValidation.run(shape.library, JsonSchema.RECORDS.readTree(parser), budget) == null;
+            return BoundedValidation.run(shape.library, tokens.tree(), budget) == null;
         }
-        return shape.tokens.contains(token)
+        return shape.allowed.contains(token)
                 && switch (token) {
-                    case START_OBJECT -> shape.passes(parser, Wanted.NOTHING, null, budget);
-                    case START_ARRAY -> shape.passesArray(parser, budget);
+                    case START_OBJECT -> shape.passes(tokens, Wanted.NOTHING, null, budget);
+                    case START_ARRAY -> shape.passesArray(tokens, budget);
                     case VALUE_STRING ->
-                        (shape.length == null && shape.choices.isEmpty()) || shape.passesText(parser.getText());
-                    case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT ->
-                        shape.size == null || shape.size.has(parser.getDoubleValue());
+                        (shape.length == null && shape.choices.isEmpty()) || shape.passesText(tokens.text());
+                    case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> shape.size == null || shape.size.has(tokens.number());
                     default -> true;
                 };
     }
 
-    private boolean passesArray(JsonParser parser, Budget budget) throws IOException {
+    private boolean passesArray(JsonTokens tokens, Budget budget) throws IOException {
         int found = 0;
-        for (JsonToken token = parser.nextToken(); token != JsonToken.END_ARRAY; token = parser.nextToken()) {
-            if (!fits(items, token, parser, budget)) {
+        for (JsonToken token = tokens.next(); token != JsonToken.END_ARRAY; token = tokens.next()) {
+            if (!fits(items, token, tokens, budget)) {
                 return false;
             }
             found++;

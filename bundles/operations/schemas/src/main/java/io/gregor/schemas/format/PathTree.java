@@ -3,9 +3,11 @@ package io.gregor.schemas.format;
 import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Mask;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,12 @@ public final class PathTree {
     private final @Nullable PathTree others;
     private final boolean isMasked;
     private final boolean masksValue;
+
+    /** For the last schema that has asked. Threads may race: it is immutable, and a lost one is made again. */
+    private @Nullable ByField byField;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record ByField(Object schema, @Nullable PathTree[] trees) {}
 
     /** @param isCertain false for a guess, and below a {@code *} */
     private record Way(List<String> names, boolean isCertain) {
@@ -128,6 +136,19 @@ public final class PathTree {
         PathTree first = dot < 0 ? null : children.getOrDefault(name.substring(0, dot), others);
         PathTree dotted = first == null ? null : first.child(name.substring(dot + 1));
         return dotted == null ? others : dotted.and(others);
+    }
+
+    /** The trees below the fields of a record, by their index in its schema, so that no record looks up names. */
+    @Nullable
+    PathTree[] byField(Object schema, int count, IntFunction<@Nullable PathTree> below) {
+        ByField known = byField;
+        if (known == null || known.schema() != schema) {
+            @Nullable PathTree[] trees = new PathTree[count];
+            Arrays.setAll(trees, below);
+            known = new ByField(schema, trees);
+            byField = known;
+        }
+        return known.trees();
     }
 
     /** Both trees as one. */

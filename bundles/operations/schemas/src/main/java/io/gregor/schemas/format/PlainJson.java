@@ -2,7 +2,6 @@ package io.gregor.schemas.format;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -14,6 +13,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.gregor.schemas.search.SoughtText;
 import java.io.IOException;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param keepsTypes whether a masked number stays a number even if the shape is unknown
  */
 public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implements CompiledSchema {
-    private static final int MAX_TOKENS = 500_000;
+    static final int MAX_TOKENS = 500_000;
+
+    private static final String NO_JSON = "syntax: must be JSON";
+    private static final String IN_BARE_VALUES = "0123456789+-.eE true false null NaN Infinity INF\t\r\n";
+    private static final int PROSE_BYTES = 32;
+    private static final Pattern END_OF_REASON = Pattern.compile("\n| for `");
 
     /** How much a parser tolerates. Consumers differ in which of two values of one name they take. */
     public enum Syntax {
@@ -66,25 +71,24 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
     @Override
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         budget.spend(bytes.length / 16);
-        try (JsonParser parser = syntax.mapper.createParser(bytes)) {
-            JsonNode value = parser.nextToken() == JsonToken.START_OBJECT && !wanted.isAll()
-                    ? fields(parser, wanted)
-                    : syntax.mapper.readTree(parser);
-            requireOneValue(value != null, parser);
-            budget.spend(parser.currentTokenCount());
-            return value;
-        } catch (IOException malformed) {
-            throw violation(malformed);
-        }
+        requireNoProse(bytes);
+        return JsonTokens.read(bytes, syntax, budget, tokens -> read(tokens, wanted, budget));
     }
 
-    private JsonNode fields(JsonParser parser, Wanted wanted) throws IOException {
+    JsonNode read(JsonTokens tokens, Wanted wanted, Budget budget) throws IOException {
+        JsonToken first = tokens.next();
+        JsonNode value = first == JsonToken.START_OBJECT && !wanted.isAll() ? fields(tokens, wanted) : tokens.tree();
+        requireOneValue(first != JsonToken.NOT_AVAILABLE, tokens);
+        budget.spend(tokens.count());
+        return value;
+    }
+
+    private JsonNode fields(JsonTokens tokens, Wanted wanted) throws IOException {
         ObjectNode kept = syntax.mapper.createObjectNode();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
-            parser.nextToken();
+        for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
             if (!wanted.has(name)) {
-                parser.skipChildren();
-            } else if (kept.replace(name, syntax.mapper.readTree(parser)) != null) {
+                tokens.skip();
+            } else if (kept.replace(name, tokens.tree()) != null) {
                 throw new Violation("", "syntax: must not have a name twice");
             }
         }
@@ -93,28 +97,47 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
 
     @Override
     public byte @Nullable [] mask(byte[] bytes, PathTree fields, Replacer replacer, Budget budget) {
-        try (JsonParser parser = syntax.mapper.createParser(bytes)) {
-            boolean hasValue = parser.nextToken() != null;
-            Splice out = new Splice(bytes);
-            if (hasValue) {
-                JsonMasker masker = new JsonMasker(this, parser, replacer, out);
-                if (fields.isClosed()) {
-                    new JsonAllowList(parser, masker, bytes, out).walk(fields, shape);
-                } else {
-                    masker.walk(fields, shape);
-                }
+        requireNoProse(bytes);
+        return JsonTokens.read(bytes, syntax, budget, tokens -> mask(tokens, bytes, fields, replacer))
+                .result();
+    }
+
+    Splice mask(JsonTokens tokens, byte[] bytes, PathTree fields, Replacer replacer) throws IOException {
+        boolean hasValue = tokens.next() != JsonToken.NOT_AVAILABLE;
+        Splice out = new Splice(bytes);
+        if (hasValue) {
+            JsonMasker masker = new JsonMasker(this, tokens, replacer, out);
+            if (fields.isClosed()) {
+                new JsonAllowList(tokens, masker, bytes, out).walk(fields, shape);
+            } else {
+                masker.walk(fields, shape);
             }
-            requireOneValue(hasValue, parser);
-            return out.result();
-        } catch (IOException malformed) {
-            throw violation(malformed);
+        }
+        requireOneValue(hasValue, tokens);
+        return out;
+    }
+
+    static void requireOneValue(boolean hasValue, JsonTokens tokens) throws IOException {
+        if (!hasValue || tokens.next() != JsonToken.NOT_AVAILABLE) {
+            throw new Violation("", "syntax: must be one value of JSON");
         }
     }
 
-    static void requireOneValue(boolean hasValue, JsonParser parser) throws IOException {
-        if (!hasValue || parser.nextToken() != null) {
-            throw new Violation("", "syntax: must be one value of JSON");
+    /** Spares lines of a log and binary data an exception of Jackson, which costs as much as three readable records. */
+    private static void requireNoProse(byte[] bytes) {
+        if (isProse(bytes)) {
+            throw new Violation("", NO_JSON);
         }
+    }
+
+    /** Whether a byte that no number, literal or space has comes before any that can begin an object, an array or a text. */
+    static boolean isProse(byte[] bytes) {
+        for (int i = 0; i < Math.min(bytes.length, PROSE_BYTES); i++) {
+            if (IN_BARE_VALUES.indexOf(bytes[i]) < 0) {
+                return bytes[i] != '{' && bytes[i] != '[' && bytes[i] != '"';
+            }
+        }
+        return false;
     }
 
     static Violation violation(IOException fault) {
@@ -124,9 +147,6 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
                                 "limit: JSON may have " + Budget.MAX_DEPTH + " levels and " + MAX_TOKENS + " tokens",
                                 tooMuch.getOriginalMessage())
                         .sound(true)
-                : new Violation(
-                        "",
-                        "syntax: must be JSON",
-                        String.valueOf(fault.getMessage()).split("\n| for `", 2)[0]);
+                : new Violation("", NO_JSON, END_OF_REASON.split(String.valueOf(fault.getMessage()), 2)[0]);
     }
 }

@@ -39,6 +39,10 @@ record ProtobufMasker(Replacer replacer) {
         }
         Splice out = new Splice(bytes);
         CodedInputStream in = CodedInputStream.newInstance(bytes);
+        @Nullable
+        PathTree[] byField = fields.isMasked() || type.getOptions().getMapEntry()
+                ? null
+                : fields.byField(type, type.getFieldCount(), i -> named(type.getField(i), fields));
         while (!in.isAtEnd()) {
             int start = in.getTotalBytesRead();
             int tag = in.readTag();
@@ -46,7 +50,7 @@ record ProtobufMasker(Replacer replacer) {
                 throw new InvalidProtocolBufferException("a group ends that has not begun");
             }
             FieldDescriptor field = known(type, tag, fields, bytes);
-            PathTree below = below(field, fields, bytes);
+            PathTree below = field == null || byField == null ? below(field, fields, bytes) : byField[field.getIndex()];
             byte[] next = below == null
                     ? null
                     : field(field, ByteBuffer.wrap(bytes, start, in.getTotalBytesRead() - start), below, depth);
@@ -92,10 +96,12 @@ record ProtobufMasker(Replacer replacer) {
             PathTree ofList = isListToo(owner, fields) ? fields.child(field.getName()) : null;
             return ofList == null ? ofMap : ofList.and(ofMap);
         }
-        if (MessageNode.isJson(owner) || MessageNode.isWrapper(owner)) {
-            return fields;
-        }
-        return fields.child(field.getName());
+        return fields.isMasked() ? fields : named(field, fields);
+    }
+
+    private static @Nullable PathTree named(FieldDescriptor field, PathTree fields) {
+        Descriptor owner = field.getContainingType();
+        return MessageNode.isJson(owner) || MessageNode.isWrapper(owner) ? fields : fields.child(field.getName());
     }
 
     /** A list of masked fields may name the key and the value of a map that its schema spells as entries. */

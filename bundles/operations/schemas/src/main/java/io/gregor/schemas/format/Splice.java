@@ -7,37 +7,42 @@ import org.jspecify.annotations.Nullable;
 final class Splice {
     static final byte[] NOTHING = {};
 
-    private static final int SPARE_BYTES = 64;
-
     private final byte[] source;
-    private byte @Nullable [] result;
-    private int size;
-    private int copied;
+
+    /** The latest one, so that nothing is copied before the size is known. */
+    private @Nullable Edit last;
+
+    private int growth;
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Edit(int from, int to, byte[] with, @Nullable Edit before) {}
 
     Splice(byte[] source) {
         this.source = source;
     }
 
+    /** The caller leaves {@code with} unchanged. */
     void replace(int from, int to, byte[] with) {
-        int end = size + from - copied + with.length;
-        if (result == null || result.length < end) {
-            result = result == null
-                    ? new byte[Math.max(end, source.length) + SPARE_BYTES]
-                    : Arrays.copyOf(result, 2 * end);
-        }
-        System.arraycopy(source, copied, result, size, from - copied);
-        System.arraycopy(with, 0, result, end - with.length, with.length);
-        size = end;
-        copied = to;
+        last = new Edit(from, to, with, last);
+        growth += with.length - (to - from);
     }
 
     /** Null if nothing was replaced. */
     byte @Nullable [] result() {
-        if (result == null) {
+        if (last == null) {
             return null;
         }
-        byte[] whole = Arrays.copyOf(result, size + source.length - copied);
-        System.arraycopy(source, copied, whole, size, source.length - copied);
+        byte[] whole = new byte[source.length + growth];
+        int uncopied = source.length;
+        int free = whole.length;
+        for (Edit edit = last; edit != null; edit = edit.before()) {
+            free -= uncopied - edit.to();
+            System.arraycopy(source, edit.to(), whole, free, uncopied - edit.to());
+            free -= edit.with().length;
+            System.arraycopy(edit.with(), 0, whole, free, edit.with().length);
+            uncopied = edit.from();
+        }
+        System.arraycopy(source, 0, whole, 0, uncopied);
         return whole;
     }
 

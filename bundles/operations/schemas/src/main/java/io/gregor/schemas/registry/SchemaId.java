@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record SchemaId(List<String> subjects, boolean isBound, int id, @Nullable UUID guid) {
     private static final String APICURIO_HEADER = "apicurio.";
+    private static final List<Map.Entry<String, String>> FOREIGN_STARTS = List.of(
+            Map.entry("0000000000", "an id of eight bytes, as Apicurio writes it"),
+            Map.entry("0300", "the header of AWS Glue"),
+            Map.entry("0305", "the header of AWS Glue"),
+            Map.entry("c301", "Avro's single-object encoding"),
+            Map.entry("4f626a01", "an Avro container file"));
 
     /** Consumes the magic byte and the id, at the start of a payload or of a header. Null if there is none. */
     public static @Nullable SchemaId read(List<String> subjects, boolean isBound, ByteBuffer bytes) {
@@ -37,19 +42,18 @@ public record SchemaId(List<String> subjects, boolean isBound, int id, @Nullable
 
     /** Names another registry's way to tell a record's schema, if the record has it. */
     public static Optional<String> foreignFraming(ByteBuffer bytes, List<Header> headers) {
-        String start = HexFormat.of().formatHex(Utils.toArray(bytes, Math.min(bytes.remaining(), 1 + Integer.BYTES)));
-        if (headers.stream().anyMatch(header -> header.key().startsWith(APICURIO_HEADER))) {
-            return Optional.of("Apicurio's headers");
+        for (Header header : headers) {
+            if (header.key().startsWith(APICURIO_HEADER)) {
+                return Optional.of("Apicurio's headers");
+            }
         }
-        return Stream.of(
-                        Map.entry("0000000000", "an id of eight bytes, as Apicurio writes it"),
-                        Map.entry("0300", "the header of AWS Glue"),
-                        Map.entry("0305", "the header of AWS Glue"),
-                        Map.entry("c301", "Avro's single-object encoding"),
-                        Map.entry("4f626a01", "an Avro container file"))
-                .filter(framing -> start.startsWith(framing.getKey()))
-                .map(Map.Entry::getValue)
-                .findFirst();
+        String start = HexFormat.of().formatHex(Utils.toArray(bytes, Math.min(bytes.remaining(), 1 + Integer.BYTES)));
+        for (Map.Entry<String, String> framing : FOREIGN_STARTS) {
+            if (start.startsWith(framing.getKey())) {
+                return Optional.of(framing.getValue());
+            }
+        }
+        return Optional.empty();
     }
 
     /** Whether a header tells a deserializer the record's schema. */

@@ -91,16 +91,22 @@ public final class FetchedBatches {
         }
 
         /** Leaves out a batch that has nothing for the consumer. For each such batch, sarama skips an offset. */
-        void addTo(List<RecordBatch> sent, long fromOffset) {
-            List<DecodedRecord> kept =
-                    records.stream().filter(record -> !record.isHidden()).toList();
+        void addTo(List<SentBatch> sent, long fromOffset) {
+            List<DecodedRecord> kept = new ArrayList<>(records.size());
+            boolean isUntouched = isWhole();
+            for (DecodedRecord record : records) {
+                isUntouched &= record.isUntouched();
+                if (!record.isHidden()) {
+                    kept.add(record);
+                }
+            }
             boolean hasRecord = passed > 0
                     || (!kept.isEmpty() && kept.get(kept.size() - 1).offset() >= fromOffset)
                     || (batch.isControlBatch() && !isEmpty(batch));
-            if (hasRecord && isWhole() && records.stream().allMatch(DecodedRecord::isUntouched)) {
-                sent.add(batch);
+            if (hasRecord && isUntouched) {
+                sent.add(new SentBatch.Encoded(batch));
             } else if (hasRecord) {
-                sent.add(BatchWriter.fetched(batch, passed, kept).firstBatch());
+                sent.add(SentBatch.of(batch, passed, kept));
             }
         }
     }
@@ -298,10 +304,10 @@ public final class FetchedBatches {
             int bytes = taken.stream().mapToInt(one -> one.batch.sizeInBytes()).sum();
             return new Result(bytes == stored.sizeInBytes() ? stored : stored.slice(startPosition, bytes), null);
         }
-        List<RecordBatch> sent = new ArrayList<>();
+        List<SentBatch> sent = new ArrayList<>();
         taken.forEach(one -> one.addTo(sent, fromOffset));
         ByteBuffer all = ByteBuffer.allocate(
-                sent.stream().mapToInt(RecordBatch::sizeInBytes).reduce(0, Math::addExact));
+                sent.stream().mapToInt(SentBatch::sizeInBytes).reduce(0, Math::addExact));
         sent.forEach(batch -> batch.writeTo(all));
         long lastOffset = stop == null ? last().lastOffset() : stop.offset() - 1;
         boolean endsInGap = sent.isEmpty() || sent.get(sent.size() - 1).lastOffset() < lastOffset;

@@ -1,0 +1,70 @@
+package io.gregor.schemas.format;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tokens of one record in JSON. Masks and checks are written once against this interface, and run on the {@link JsonScanner}
+ * first, and on Jackson if that has a doubt. Owned by the calling thread.
+ */
+interface JsonTokens {
+    /** Something that is done with the tokens of a record. It may be begun again, so it changes nothing but its budget. */
+    interface Work<T extends @Nullable Object> {
+        T on(JsonTokens tokens) throws IOException;
+    }
+
+    /** Throws a {@link Violation} if Jackson cannot read the bytes. */
+    static <T extends @Nullable Object> T read(byte[] bytes, PlainJson.Syntax syntax, Budget budget, Work<T> work) {
+        if (syntax != PlainJson.Syntax.UNIQUE && JsonScanner.isTried(bytes)) {
+            long spent = budget.spent();
+            try {
+                return work.on(new JsonScanner(bytes));
+            } catch (IOException doubt) {
+                budget.rewind(spent);
+            }
+        }
+        try (JsonParser parser = syntax.mapper.createParser(bytes)) {
+            return work.on(new JacksonTokens(parser));
+        } catch (IOException malformed) {
+            throw PlainJson.violation(malformed);
+        }
+    }
+
+    /** Goes to the next token and returns it; {@code NOT_AVAILABLE} at the end. */
+    JsonToken next() throws IOException;
+
+    JsonToken current();
+
+    /** That of a name, a text, or another single value. */
+    String text() throws IOException;
+
+    double number() throws IOException;
+
+    /** Goes to the end of the value that begins here. */
+    void skip() throws IOException;
+
+    /** The same as {@link #skip}, and returns the value. */
+    JsonNode tree() throws IOException;
+
+    /** The index of the token's first byte. */
+    int start();
+
+    /** The index after a value that was skipped or read as a tree. */
+    int end() throws IOException;
+
+    /** How many tokens were read. */
+    long count();
+
+    /** Goes to the value of the object's next field, and returns its name; null at the object's end. */
+    default @Nullable String nextField() throws IOException {
+        if (next() != JsonToken.FIELD_NAME) {
+            return null;
+        }
+        String name = text();
+        next();
+        return name;
+    }
+}
