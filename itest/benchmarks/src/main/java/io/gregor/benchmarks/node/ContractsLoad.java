@@ -43,8 +43,9 @@ final class ContractsLoad implements Load {
 
     @Override
     public void prepare(Cluster cluster) throws Exception {
-        smallOrders.put(cluster, cluster.topic(SMALL_TOPIC, PARTITIONS));
-        setContract(cluster, SMALL_TOPIC, Encoding.JSON, Orders.SMALL, RULE);
+        String name = SMALL_TOPIC + "-" + System.currentTimeMillis(); // that of a kept node refuses the first writes
+        smallOrders.put(cluster, cluster.topic(name, PARTITIONS));
+        setContract(cluster, name, Encoding.JSON, Orders.SMALL, RULE);
         warmUp.with(cluster, List.of(SmallRequest.PRODUCE));
     }
 
