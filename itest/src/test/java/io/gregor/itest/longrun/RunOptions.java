@@ -17,7 +17,7 @@ import java.util.Random;
 public record RunOptions(int repetitions, long seed, Map<Integer, String> programs, Path kafkaLibs) {
     private static final String SEED = "gregor.it.seed";
     private static final String NODES = "gregor.it.nodes";
-    private static final String KAFKA_LIBS = "gregor.it.kafka.libs";
+    public static final String KAFKA_LIBS = "gregor.it.kafka.libs";
 
     public static RunOptions read(String repetitionsKey, List<Integer> ids) {
         String repetitions = property(repetitionsKey, "", "[1-9]\\d{0,8}", "a number from 1");

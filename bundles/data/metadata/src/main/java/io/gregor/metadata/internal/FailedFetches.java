@@ -1,5 +1,7 @@
 package io.gregor.metadata.internal;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import io.gregor.shared.liveness.Ports;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -9,11 +11,12 @@ import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 
-/** Remembers the voter whose response to Raft's last fetch is missing, for {@link EarlyElection}. Shared: any thread. */
+/**
+ * Remembers the voters that have not answered Raft's last fetch, for {@link EarlyElection}. A follower whose leader fails asks the
+ * other voters too. Shared: any thread.
+ */
 final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
-    private static final int NONE = -1;
-
-    private volatile int failed = NONE;
+    private final Set<Integer> failed = ConcurrentHashMap.newKeySet();
 
     FailedFetches(NetworkChannel channel) {
         super(channel);
@@ -28,13 +31,13 @@ final class FailedFetches extends ChannelInFront implements EarlyElection.Leader
         return channel.send(request).whenComplete((response, fault) -> {
             boolean isAnswered =
                     fault == null && QuorumFetches.partition(response).isPresent();
-            failed = isAnswered ? NONE : voter;
+            var unused = isAnswered ? failed.remove(voter) : failed.add(voter);
         });
     }
 
     @Override
     public boolean hasFetchFailed(int leaderId) {
-        return failed == leaderId;
+        return failed.contains(leaderId);
     }
 
     @Override
