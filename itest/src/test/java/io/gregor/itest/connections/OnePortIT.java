@@ -28,11 +28,13 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -103,7 +105,7 @@ class OnePortIT {
                 .getSocketFactory()
                 .createSocket(plain, name, 9094, true);
         SSLParameters parameters = socket.getSSLParameters();
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        parameters.setEndpointIdentificationAlgorithm(name.equals("127.0.0.1") ? null : "HTTPS");
         parameters.setApplicationProtocols(
                 Collections.nCopies(paddingBytes / 250, "p".repeat(249)).toArray(String[]::new));
         socket.setSSLParameters(parameters);
@@ -213,6 +215,22 @@ class OnePortIT {
     }
 
     @Test
+    @Order(4)
+    void theStatusNamesAClientThatReadsWithoutAServerName() throws IOException {
+        try (RawClient nameless = secured(socket(CLIENT, 2), "127.0.0.1", 0)) {
+            nameless.call(
+                    ListOffsetsRequest.Builder.forConsumer(false, IsolationLevel.READ_UNCOMMITTED)
+                            .build(),
+                    1);
+
+            soon().untilAsserted(
+                            () -> assertThat(cluster.shell(1, "cluster:status").output())
+                                    .containsIgnoringWhitespaces("send no server name (SNI)")
+                                    .contains("client=itest"));
+        }
+    }
+
+    @Test
     @Order(5)
     void aProxyHeaderWorksInFrontAlsoIfItsRangeHasTheBrokers() throws IOException {
         run(1, "listener:set EXTERNAL gregor.proxy.protocol.addresses=127.0.0.1 --cluster");
@@ -260,7 +278,11 @@ class OnePortIT {
 
             run(1, "listener:set EXTERNAL gregor.relay.enable=false --cluster");
             assertServedBy(2, client);
-            run(1, "listener:set EXTERNAL gregor.relay.enable=true --cluster");
+            try (RawClient misrouted = connect(2, 1)) {
+                assertServedBy(2, misrouted);
+                run(1, "listener:set EXTERNAL gregor.relay.enable=true --cluster");
+                assertThat(misrouted.isClosedByPeer()).isTrue();
+            }
             base = ExternalListener.freeBase();
             run(1, "listener:set EXTERNAL 'port={" + base + "+node}' --cluster");
             assertServedBy(2, client);

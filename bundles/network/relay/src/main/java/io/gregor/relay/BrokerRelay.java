@@ -8,7 +8,9 @@ import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.status.Condition;
 import io.gregor.internal.status.StatusSource;
 import io.gregor.internal.transport.ConnectionRouter;
+import io.gregor.internal.transport.ConnectionRouter.Greeting;
 import io.gregor.internal.transport.RelayedConnection;
+import io.gregor.internal.transport.TransportView;
 import io.gregor.relay.internal.BoundAddresses;
 import io.gregor.relay.internal.BrokerNames;
 import io.gregor.relay.internal.FirstBytes;
@@ -17,6 +19,7 @@ import io.gregor.relay.internal.Passages.Incarnation;
 import io.gregor.relay.internal.RelayMetrics;
 import io.gregor.relay.internal.RelayProof;
 import io.gregor.relay.internal.RelayTarget;
+import io.gregor.relay.internal.ServedClients;
 import io.gregor.relay.internal.Way;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.network.RelayRules;
@@ -26,6 +29,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -56,6 +60,9 @@ public final class BrokerRelay implements ConnectionRouter, StatusSource {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Peers peers;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable TransportView transport;
 
     /** Takes the secret from the static configuration, which no request can change. */
     @Activate
@@ -156,6 +163,7 @@ public final class BrokerRelay implements ConnectionRouter, StatusSource {
             BrokerNames names = new BrokerNames(cluster, listener);
             names.conflict(RelayRules.advertisedName(config, listener), fixed.nodeId())
                     .ifPresent(text -> conditions.add(condition(listener, text, fixed.nodeId())));
+            nameless(listener).ifPresent(conditions::add);
             cluster.brokers().values().stream()
                     .filter(broker -> broker.id() != fixed.nodeId()
                             && !broker.fenced()
@@ -178,6 +186,19 @@ public final class BrokerRelay implements ConnectionRouter, StatusSource {
                                 + to.target().brokerId() + ": " + reason,
                         to.target().brokerId()))));
         return conditions;
+    }
+
+    private Optional<Condition> nameless(String listener) {
+        return ServedClients.of(transport, listener).nameless().text().map(clients -> Condition.of(
+                        Condition.Level.WARNING,
+                        CHECK,
+                        listener,
+                        "these clients of listener=" + listener
+                                + " send no server name (SNI) in their TLS greeting, so they stay at whichever broker"
+                                + " they reach; upgrade them, or give them a listener with an address for each broker: "
+                                + clients,
+                        "connection:list listener=" + listener)
+                .withNodes(List.of(fixed.nodeId())));
     }
 
     private static Condition condition(String listener, String text, int broker) {

@@ -7,24 +7,25 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.Peers;
+import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.internal.transport.ConnectionRouter;
+import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.relay.internal.BoundAddresses;
 import io.gregor.relay.internal.BrokerNames;
+import io.gregor.relay.internal.ServedClients;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.ListenerKey;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.network.RelayRules;
-import io.gregor.shared.text.Printable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.image.ClusterImage;
@@ -36,6 +37,8 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Judges a change of a relaying listener by what the other brokers have, and by who uses it. The transport applies the change, and has
@@ -44,7 +47,10 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(immediate = true)
 public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
     private static final Pattern WITHOUT_RELAY = Pattern.compile("0\\.[0-4](\\D.*)?");
-    private static final int NAMED_CLIENTS = 5;
+    private static final Logger LOGGER = LoggerFactory.getLogger(RelayChanges.class);
+
+    /** After the key is turned on. A connection tells its name when it has logged in, for which it has 30 s. */
+    private static final List<Long> SWEEPS_MS = List.of(500L, 3_000L, 35_000L);
 
     private final NodeConfig fixed;
 
@@ -59,6 +65,9 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
 
     @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable TransportView transport;
+
+    @Reference(target = "(role=broker)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable ConnectionControl connections;
 
     @Activate
     public RelayChanges(@Reference NodeConfig fixed) {
@@ -77,14 +86,16 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
     @Override
     public PreparedChange prepare(ConfigChange change) {
         KRaftMetadataCache cache = metadata;
+        List<String> before = RelayRules.listeners(change.before());
+        List<String> after = RelayRules.listeners(change.after());
+        List<String> turnedOn =
+                after.stream().filter(listener -> !before.contains(listener)).toList();
         if (change.isReplay() || cache == null) {
-            return PreparedChange.of(() -> {});
+            return PreparedChange.of(() -> sweepLater(turnedOn));
         }
         // What one node can tell is the plainer reason.
         change.after().listeners(Role.BROKER).forEach(bound -> RelayRules.check(bound, change.after()));
         ClusterImage cluster = cache.currentImage().cluster();
-        List<String> before = RelayRules.listeners(change.before());
-        List<String> after = RelayRules.listeners(change.after());
         for (String listener : after) {
             String name = RelayRules.advertisedName(change.after(), listener);
             if (!before.contains(listener) || !name.equals(RelayRules.advertisedName(change.before(), listener))) {
@@ -95,10 +106,7 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
                         });
             }
         }
-        after.stream()
-                .filter(listener -> !before.contains(listener))
-                .findFirst()
-                .ifPresent(listener -> checkBrokers(cluster, listener));
+        turnedOn.stream().findFirst().ifPresent(listener -> checkBrokers(cluster, listener));
         List<String> warnings = change.after().listeners(Role.BROKER).stream()
                 .map(Endpoint::listener)
                 .filter(listener -> before.contains(listener) && !after.contains(listener))
@@ -107,6 +115,7 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
         return new PreparedChange() {
             @Override
             public CompletableFuture<String> commit() {
+                sweepLater(turnedOn);
                 return CompletableFuture.completedFuture("");
             }
 
@@ -149,19 +158,45 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
 
     /** Names the clients whose connections come from another broker. Each broker names those that it serves. */
     private Optional<String> usersOf(String listener) {
-        TransportView view = transport;
-        List<String> clients = Stream.ofNullable(view)
-                .flatMap(known -> known.connections().stream())
-                .filter(row -> row.listener().equals(listener) && row.relayedFrom() != ConnectionRouter.NO_BROKER)
-                .map(row -> "client=" + Printable.of(row.clientId()) + " principal=" + Printable.of(row.principal()))
-                .distinct()
-                .sorted()
-                .toList();
-        return clients.isEmpty()
-                ? Optional.empty()
-                : Optional.of("broker=" + fixed.nodeId() + ": without the relay, these clients of listener=" + listener
-                        + " reach the wrong broker when they connect again, unless each name leads to its own: "
-                        + Printable.firstOf(clients, NAMED_CLIENTS, ", "));
+        return ServedClients.of(transport, listener)
+                .relayed()
+                .text()
+                .map(clients ->
+                        "broker=" + fixed.nodeId() + ": without the relay, these clients of listener=" + listener
+                                + " reach the wrong broker when they connect again, unless each name leads to its own: "
+                                + clients);
+    }
+
+    private void sweepLater(List<String> turnedOn) {
+        for (String listener : turnedOn) {
+            SWEEPS_MS.forEach(delayMs -> CompletableFuture.delayedExecutor(
+                            delayMs, TimeUnit.MILLISECONDS, work -> EngineThread.daemon("gregor-relay-look-up", work)
+                                    .start())
+                    .execute(() -> closeMisrouted(listener)));
+        }
+    }
+
+    /** librdkafka keeps a connection to the wrong broker, and fails on it for ever. */
+    private void closeMisrouted(String listener) {
+        LiveConfig config = live;
+        KRaftMetadataCache cache = metadata;
+        ConnectionControl control = connections;
+        if (config == null
+                || cache == null
+                || control == null
+                || !RelayRules.listeners(config.current()).contains(listener)) {
+            return;
+        }
+        ServedClients misrouted = ServedClients.of(transport, listener)
+                .misrouted(new BrokerNames(cache.currentImage().cluster(), listener), fixed.nodeId());
+        misrouted.rows().forEach(row -> control.kill(row.id()));
+        misrouted
+                .text()
+                .ifPresent(clients -> LOGGER.info(
+                        "closed connections that have asked for another broker while the relay was off: listener={} count={} {}",
+                        listener,
+                        misrouted.rows().size(),
+                        clients));
     }
 
     @Override

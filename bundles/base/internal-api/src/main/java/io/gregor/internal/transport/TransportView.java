@@ -1,6 +1,7 @@
 package io.gregor.internal.transport;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A read-only view of a role's listeners, processors and connections. A service with the property {@code role}. Shared:
@@ -38,6 +39,7 @@ public interface TransportView {
      * A connection. {@code client} is the software's name and version. {@code muteState} is one of Kafka's five states,
      * in lower case with spaces. {@code throttledMs} is the remaining throttle time, or 0 if there is none or it is
      * unknown. {@code lastApiKey} is -1 before the first request. {@code relayedFrom} and {@code relayedTo} are ids of brokers, or -1.
+     * {@code serverName} is that of the TLS greeting, and empty if it had none; null without TLS, and before the login.
      */
     record ConnectionRow(
             String id,
@@ -54,7 +56,8 @@ public interface TransportView {
             long idleMs,
             String clientId,
             int relayedFrom,
-            int relayedTo) {}
+            int relayedTo,
+            @Nullable String serverName) {}
 
     /** What a processor has done since it started. {@code queued} is the length of its response queue now. */
     record ProcessorTotals(

@@ -90,8 +90,9 @@ public final class RelayRules {
                 .isBlank()) {
             return Optional.of("needs Gregor's own TLS; unset " + layer);
         } else if (!SERVER_NAME.matcher(host).matches()) {
-            return Optional.of("needs an advertised name such as b{node}.kafka.example.com, and not host=" + host
-                    + ": Java clients send no server name for an IP address, or for a name without a dot");
+            return Optional.of(
+                    "needs an advertised name such as b{node}.kafka.example.com, and not host=" + host
+                            + ": Java clients send no server name for an IP address, for a name without a dot, or for one with an underscore or a dot at its end");
         } else if (config.values().getPassword(GregorConfigs.CLUSTER_SECRET_CONFIG) == null) {
             return Optional.of("needs " + GregorConfigs.CLUSTER_SECRET_CONFIG
                     + ": put the same random value into the properties file of every node, and restart them");

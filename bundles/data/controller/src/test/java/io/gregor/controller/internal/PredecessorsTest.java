@@ -129,6 +129,7 @@ class PredecessorsTest {
     }
 
     private void connect(String id, String clientId, ApiKeys last, long idleMs) {
-        connections.add(new ConnectionRow(id, "", 0, "", "", "", 0, last.id, 0, 0, idleMs, idleMs, clientId, -1, -1));
+        connections.add(
+                new ConnectionRow(id, "", 0, "", "", "", 0, last.id, 0, 0, idleMs, idleMs, clientId, -1, -1, null));
     }
 }

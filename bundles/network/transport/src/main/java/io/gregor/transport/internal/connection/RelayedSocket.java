@@ -73,7 +73,8 @@ final class RelayedSocket implements RelayedConnection.Lease, ExcessConnections.
                 RoleProcessors.millis(nowNs - connection.activeNs()),
                 "",
                 ConnectionRouter.NO_BROKER,
-                connection.target());
+                connection.target(),
+                null);
     }
 
     @Override

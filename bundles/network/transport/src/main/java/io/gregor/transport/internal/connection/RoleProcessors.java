@@ -6,6 +6,7 @@ import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.TimeUnit;
@@ -87,7 +88,11 @@ public final class RoleProcessors implements ConnectionControl {
                 millis(nowNs - traffic.lastActiveNs()),
                 exchange.clientId(),
                 connection.channel().metadata().relayedFrom(),
-                ConnectionRouter.NO_BROKER);
+                ConnectionRouter.NO_BROKER,
+                Optional.ofNullable(connection.login().get())
+                        .map(Login::tls)
+                        .map(Login.Tls::serverName)
+                        .orElse(null));
     }
 
     static long millis(long ns) {

@@ -78,6 +78,6 @@ class RollCallTest {
     private void receive(String clientId, ApiKeys key, long totalBytes) {
         connections.put(
                 key.name,
-                new ConnectionRow(key.name, "", 0, "", "", "", 0, key.id, totalBytes, 0, 0, 0, clientId, -1, -1));
+                new ConnectionRow(key.name, "", 0, "", "", "", 0, key.id, totalBytes, 0, 0, 0, clientId, -1, -1, null));
     }
 }

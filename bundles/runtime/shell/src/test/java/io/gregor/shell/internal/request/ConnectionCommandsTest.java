@@ -49,7 +49,7 @@ class ConnectionCommandsTest {
     @Test
     void namesTheQuotaThatThrottlesAConnection() {
         TransportView.ConnectionRow slow = new TransportView.ConnectionRow(
-                "b-1", "L", 0, "kcat 1.7", "User:alice", "muted and throttled", 900, 0, 1, 1, 1, 1, "", -1, -1);
+                "b-1", "L", 0, "kcat 1.7", "User:alice", "muted and throttled", 900, 0, 1, 1, 1, 1, "", -1, -1, null);
         commands.transports = List.of(Map.entry(Map.of("role", "broker"), new Shown(List.of(slow))));
         QuotaView view = () -> List.of(
                 new ThrottledRow(ClientQuotaType.REQUEST, "bob", "app", 900),
@@ -65,6 +65,21 @@ class ConnectionCommandsTest {
 
     private static TransportView.ConnectionRow row(String id, String client, int lastApiKey) {
         return new TransportView.ConnectionRow(
-                id, "L", 0, client, "User:ANONYMOUS", "muted", 0, lastApiKey, 10, 20, 185_000, 2_000, "app", -1, -1);
+                id,
+                "L",
+                0,
+                client,
+                "User:ANONYMOUS",
+                "muted",
+                0,
+                lastApiKey,
+                10,
+                20,
+                185_000,
+                2_000,
+                "app",
+                -1,
+                -1,
+                null);
     }
 }
