@@ -76,9 +76,45 @@ networkPolicy:
   monitoring:
     - podSelector: {}
 
+# One load balancer for clients outside Kubernetes. It leads to the listener EXTERNAL, on port 9095 of the pods.
+# Switching it on or off restarts the pods. Without the hooks, you must create the cluster secret yourself.
+external:
+  enabled: false
+  # Each broker advertises POD.DOMAIN. Point *.DOMAIN at the load balancer.
+  domain: ""
+  # The load balancer's port
+  port: 9095
+  # A Secret with a certificate for *.DOMAIN in tls.crt, and its private key in tls.key
+  secretName: ""
+  # An entry of that Secret that has both, such as tls-combined.pem. With it, the nodes load a renewed certificate by themselves.
+  combinedPem: ""
+  # sasl: SCRAM-SHA-512, unless `config` has other keys for listener.name.external
+  # certificate: a client certificate from the authority in the entry ca.crt of clientCaSecretName
+  # none: everybody who reaches the port gets in
+  authentication: sasl
+  clientCaSecretName: ""
+  # The ranges that the load balancer and the network policy admit, such as 203.0.113.0/24. Default: all.
+  # If the load balancer hides the clients' addresses, list its own too.
+  sourceRanges: []
+  # Of the Service. The load balancer must not terminate TLS.
+  annotations: {}
+
+# For the Prometheus Operator, which may select them by their labels. networkPolicy.monitoring must admit Prometheus.
+podMonitor:
+  enabled: false
+  labels: {}
+# Gregor's alerts, for the pods of that PodMonitor
+prometheusRule:
+  enabled: false
+  labels: {}
+
+# Sets broker.rack to the label topology.kubernetes.io/zone of the pod's machine, which every machine must have.
+# It needs Kubernetes 1.35, or 1.34 with the feature gate PodTopologyLabelsAdmission.
+rackFromZone: false
+
 # The port of the listener CLIENT is 9092. Name the ports of listeners that you add in `config` here.
 extraPorts: []
-#  - {name: external, port: 9095}
+#  - {name: partners, port: 9096}
 
 serviceAnnotations: {}
 serviceAccountName: ""

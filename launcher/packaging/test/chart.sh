@@ -10,13 +10,26 @@ check_chart_alerts() {
   local promtool=$CACHE/prometheus/usr/bin/promtool
   step "the alert rules notice missing pods"
   prints SUCCESS "$promtool" test rules "$here/missing-pods.yml"
+
+  step "the PrometheusRule has all those rules, and they watch only the job of the PodMonitor"
+  : >kubeconfig
+  local values=(gregor "$chart" --namespace streams --set 'podMonitor.enabled=true,prometheusRule.enabled=true,podMonitor.labels.release=metrics')
+  prints 'targetLabel: job, replacement: "streams/gregor"' helm template "${values[@]}"
+  prints '"release":"metrics"' helm template "${values[@]}"
+  helm template "${values[@]}" --show-only templates/monitoring.yaml 2>/dev/null | sed -n '/^  groups:/,$p' >rules.yml
+  prints "SUCCESS: $(grep -c 'alert:' "$chart/alerts.yml") rules" "$promtool" check rules rules.yml
+  sed 's|^rule_files: .*|rule_files: [rules.yml]|; s|job="a"|job="streams/gregor"|g' "$here/missing-pods.yml" >own.yml
+  prints SUCCESS "$promtool" test rules own.yml
+  sed 's|^rule_files: .*|rule_files: [rules.yml]|' "$here/missing-pods.yml" >other.yml
+  refuses 'got: nil' "$promtool" test rules other.yml
+  refuses 'needs podMonitor.enabled=true' helm template "$chart" --set prometheusRule.enabled=true
 }
 
 check_chart_values() {
   local key name
   : >kubeconfig
   step "refuses a misspelled key in each map of its own"
-  for key in storage.storageClass image.digest networkPolicy.client hooks.enable 'extraPorts[0].protocol'; do
+  for key in storage.storageClass image.digest networkPolicy.client hooks.enable external.host podMonitor.label 'extraPorts[0].protocol'; do
     refuses "${key##*.}" helm template "$chart" --set "extraPorts[0].name=a,extraPorts[0].port=1,$key=a"
   done
 
@@ -28,6 +41,11 @@ check_chart_values() {
   prints 'image: "gregor:5"' helm template "$chart" --set image.tag=5,storage.size=20000000000,storage.className=null
   prints 'image: "gregor:20270104"' helm template "$chart" --set-json image.tag=20270104,config=null,enabled=true
   refuses 'networkPolicy.enabled' helm template "$chart" --set-string networkPolicy.enabled=false
+
+  step "has no external access, no object of the Prometheus Operator and no rack unless asked"
+  equal '' "$(helm template "$chart" 2>/dev/null | grep -iE 'external|9095|coreos|_RACK')"
+  refuses 'needs Kubernetes 1.35' helm template "$chart" --kube-version 1.33.0 --set rackFromZone=true
+  refuses 'would override broker.rack' helm template "$chart" --set 'rackFromZone=true,config.broker\.rack=a'
 
   step "refuses a release whose name no Service can have"
   for name in 1st a.b; do

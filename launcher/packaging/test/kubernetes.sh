@@ -26,7 +26,7 @@ start_api_server() {
   "$kubernetes_tools/kube-apiserver" --etcd-servers http://127.0.0.1:2379 --cert-dir certificates --token-auth-file tokens.csv \
     --bind-address 10.88.0.1 --advertise-address 10.88.0.1 --service-cluster-ip-range 10.89.0.0/24 --authorization-mode RBAC \
     --service-account-key-file accounts.key --service-account-signing-key-file accounts.key --service-account-issuer "$api" \
-    >api-server.out 2>&1 &
+    --feature-gates PodTopologyLabelsAdmission=true >api-server.out 2>&1 &
   install -m 600 /dev/stdin kubeconfig <<YAML
 apiVersion: v1
 kind: Config
@@ -45,7 +45,7 @@ start_machines() {
   local alone=(--kubeconfig kubeconfig --secure-port 0 --leader-elect=false) number
   local controllers=statefulset,job,disruption,garbagecollector,serviceaccount,root-ca-cert-publisher
   "$kubernetes_tools/kube-controller-manager" "${alone[@]}" --root-ca-file certificates/apiserver.crt \
-    --controllers "$controllers,persistentvolume-binder,pvc-protection,resourcequota" >controllers.out 2>&1 &
+    --controllers "$controllers,persistentvolume-binder,pvc-protection,resourcequota,endpointslice" >controllers.out 2>&1 &
   "$kubernetes_tools/kube-scheduler" "${alone[@]}" >scheduler.out 2>&1 &
   {
     for number in {1..4}; do describe_machine "machine-$number"; done
@@ -97,6 +97,17 @@ spec:
   hostPath:
     path: $PWD/disks/$1
 YAML
+}
+
+# start_load_balancer SERVICE PORT gives the Service an address, here that of the machines.
+start_load_balancer() {
+  /usr/bin/python3 -Bu "$here/kubelet/balancer.py" "$@" >balancer.log 2>&1 &
+}
+
+# outside COMMAND... runs where only the names in the file outside-hosts resolve.
+outside() {
+  # shellcheck disable=SC2016 # for the inner shell
+  unshare --mount sh -c 'mount --bind outside-hosts /etc/hosts && exec "$@"' - "$@"
 }
 
 kubectl() {

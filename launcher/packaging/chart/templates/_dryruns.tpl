@@ -11,6 +11,10 @@
 {{- $service := include (print .Template.BasePath "/services.yaml") . | splitList "\n---\n" | first | fromYaml }}
 {{- $runs = append $runs (dict "path" $path "fields" (dict "/spec/template" $set.spec.template)) }}
 {{- $runs = append $runs (dict "path" (print "services/" $name) "fields" (dict "/metadata/annotations" $service.metadata.annotations "/spec/ports" $service.spec.ports)) }}
+{{- /* The external Service may not exist yet, so the other one tries its annotations. */}}
+{{- with (include "gregor.external" . | fromYaml).annotations }}
+{{- $runs = append $runs (dict "path" (print "services/" $name) "fields" (dict "/metadata/annotations" .)) }}
+{{- end }}
 {{- with include (print .Template.BasePath "/networkpolicy.yaml") . | fromYaml }}
 {{- $runs = append $runs (dict "path" (print "networkpolicies/" $name) "fields" (dict "/spec" .spec)) }}
 {{- end }}

@@ -42,6 +42,15 @@ env:
     value: {{ quote .Values.heapOptions }}
   - name: GREGOR_LOG_FORMAT
     value: {{ .Values.logFormat }}
+  {{- if .Values.rackFromZone }}
+  # Kubernetes copies this label from the machine, so the pod needs no right to read Nodes.
+  - name: POD_ZONE
+    valueFrom:
+      fieldRef:
+        fieldPath: metadata.labels['topology.kubernetes.io/zone']
+  - name: KAFKA_BROKER_RACK
+    value: $(POD_ZONE)
+  {{- end }}
   {{- range .Values.env }}
   - {{ toJson . }}
   {{- end }}
@@ -59,6 +68,12 @@ volumeMounts:
   {{- if .Values.secretName }}
   - {name: secrets, mountPath: /etc/kafka/secrets, readOnly: true}
   {{- end }}
+  {{- with include "gregor.external" . | fromYaml }}
+  - {name: external-tls, mountPath: /mnt/external/tls, readOnly: true}
+  {{- if .clientCaSecretName }}
+  - {name: external-clients, mountPath: /mnt/external/clients, readOnly: true}
+  {{- end }}
+  {{- end }}
   {{- if .Values.plugins }}
   - {name: plugins, mountPath: /mnt/shared/plugins, readOnly: true}
   {{- end }}
@@ -73,6 +88,15 @@ volumeMounts:
 {{- with .Values.secretName }}
 - name: secrets
   secret: {secretName: {{ quote . }}, defaultMode: 0440}
+{{- end }}
+{{- with include "gregor.external" . | fromYaml }}
+- name: external-tls
+  secret: {secretName: {{ quote .secretName }}, defaultMode: 0440}
+{{- with .clientCaSecretName }}
+# The Secret may have the authority's private key too.
+- name: external-clients
+  secret: {secretName: {{ quote . }}, defaultMode: 0440, items: [{key: ca.crt, path: ca.crt}]}
+{{- end }}
 {{- end }}
 {{- with .Values.plugins }}
 - name: plugins

@@ -1,4 +1,4 @@
-{{/* The server.properties of one node. Takes a dict with the chart's `root` and the node's `id`. */}}
+{{/* The server.properties of one node. Takes a dict with the chart's `root`, the node's `id`, and `isCheck` if no node will run with it. */}}
 {{- define "gregor.properties" -}}
 {{- $root := .root }}
 {{- $name := include "gregor.name" $root }}
@@ -34,6 +34,13 @@
 {{- range $key, $value := $root.Values.config }}
 {{- $_ := set $settings $key $value }}
 {{- end }}
+{{- with include "gregor.external" $root | fromYaml }}
+{{- include "gregor.addExternal" (dict "settings" $settings "external" .) }}
+{{- /* The relay needs the cluster secret, which the first Job creates only after its check. */}}
+{{- if and $.isCheck (not (hasKey $settings "gregor.cluster.secret")) }}
+{{- $_ := set $settings "gregor.cluster.secret" "only-for-the-check-of-these-values" }}
+{{- end }}
+{{- end }}
 {{- if $isController }}
 {{- $_ := set $settings "listeners" (printf "%s,CONTROLLER://:9093" $settings.listeners) }}
 {{- $_ = set $settings "advertised.listeners" (printf "%s,CONTROLLER://{pod}.%s:9093" (get $settings "advertised.listeners") $domain) }}
@@ -51,12 +58,12 @@
 {{- end }}
 {{- end }}
 
-{{/* The entries of a ConfigMap. Takes a dict with the chart's `root` and the nodes' `ids`. */}}
+{{/* The entries of a ConfigMap. Takes a dict with the chart's `root`, the nodes' `ids`, and perhaps `isCheck`. */}}
 {{- define "gregor.files" -}}
 shipped-plugins: {{ join "\n" .root.Values.shippedPlugins | quote }}
 {{- range .ids }}
 {{ include "gregor.name" $.root }}-{{ . }}.properties: |
-  {{- include "gregor.properties" (dict "root" $.root "id" .) | trim | nindent 2 }}
+  {{- include "gregor.properties" (dict "root" $.root "id" . "isCheck" $.isCheck) | trim | nindent 2 }}
 {{- end }}
 {{- end }}
 

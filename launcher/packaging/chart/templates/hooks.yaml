@@ -66,7 +66,7 @@ subjects:
 apiVersion: v1
 kind: ConfigMap
 metadata: {{- $metadata }}
-data: {{- include "gregor.files" (dict "root" $ "ids" (list 0 (int (sub (len $pods) 1)) | uniq)) | nindent 2 }}
+data: {{- include "gregor.files" (dict "root" $ "isCheck" true "ids" (list 0 (int (sub (len $pods) 1)) | uniq)) | nindent 2 }}
 {{- end }}
 ---
 apiVersion: batch/v1

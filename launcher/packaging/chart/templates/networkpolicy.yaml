@@ -21,6 +21,16 @@ spec:
         - port: {{ .port }}
         {{- end }}
     {{- end }}
+    {{- with include "gregor.external" . | fromYaml }}
+    - ports:
+        - port: 9095
+      {{- with .sourceRanges }}
+      from:
+        {{- range . }}
+        - ipBlock: {cidr: {{ quote . }}}
+        {{- end }}
+      {{- end }}
+    {{- end }}
     {{- with .Values.networkPolicy.monitoring }}
     - from: {{ toJson . }}
       ports:

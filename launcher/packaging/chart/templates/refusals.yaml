@@ -16,6 +16,43 @@
 {{- end }}
 {{- end }}
 
+{{- $config := .Values.config | default dict }}
+{{- with include "gregor.external" . | fromYaml }}
+{{- if not .domain }}
+{{- fail "external.enabled=true needs external.domain, such as kafka.example.com" }}
+{{- end }}
+{{- if not .secretName }}
+{{- fail (printf "external.enabled=true needs external.secretName, a TLS Secret with a certificate for *.%s" .domain) }}
+{{- end }}
+{{- if and (eq .authentication "certificate") (not .clientCaSecretName) }}
+{{- fail "external.authentication=certificate needs external.clientCaSecretName, a Secret with the clients' authority in ca.crt" }}
+{{- end }}
+{{- if and (ne .authentication "certificate") .clientCaSecretName }}
+{{- fail (printf "external.clientCaSecretName has no effect with external.authentication=%s; set that to certificate" .authentication) }}
+{{- end }}
+{{- $taken := list (get $config "listeners") (get $config "listener.security.protocol.map") }}
+{{- range $.Values.extraPorts }}
+{{- $taken = append $taken (printf "%v:%v" .name .port) }}
+{{- end }}
+{{- if regexMatch `(?i)(^|,)\s*external:|:9095\s*(,|$)` (join "," $taken) }}
+{{- fail "external.enabled=true adds the listener EXTERNAL on port 9095; take that name and that port out of config and extraPorts" }}
+{{- end }}
+{{- end }}
+
+{{- if and (.Values.prometheusRule).enabled (not (.Values.podMonitor).enabled) }}
+{{- fail "prometheusRule.enabled=true needs podMonitor.enabled=true, because the alerts watch the job of that PodMonitor" }}
+{{- end }}
+
+{{- if .Values.rackFromZone }}
+{{- if hasKey $config "broker.rack" }}
+{{- fail "rackFromZone=true would override broker.rack in config; remove one of them" }}
+{{- end }}
+{{- /* In 1.34, a feature gate decides, which only the first Job can tell. */}}
+{{- if semverCompare "<1.34.0-0" .Capabilities.KubeVersion.Version }}
+{{- fail (printf "rackFromZone=true needs Kubernetes 1.35, and %s tells no pod its zone; set broker.rack in config" .Capabilities.KubeVersion.Version) }}
+{{- end }}
+{{- end }}
+
 {{- /* No other value reaches a field of the StatefulSet that is immutable. */}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name }}
 {{- $claim := (first .spec.volumeClaimTemplates).spec }}

@@ -56,6 +56,9 @@ spec:
             - {name: controller, containerPort: 9093}
             - {name: replication, containerPort: 9094}
             - {name: http, containerPort: 9404}
+            {{- if (.Values.external).enabled }}
+            - {name: external, containerPort: 9095}
+            {{- end }}
             {{- range .Values.extraPorts }}
             - {name: {{ quote .name }}, containerPort: {{ .port }}}
             {{- end }}

@@ -3,6 +3,7 @@ import contextlib
 import itertools
 import json
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -111,7 +112,7 @@ class Pod:
             known |= {name: value.decode() for name, value in secret.items()}
         for one in self.container.get("env", []):
             value = volumes.field(one["valueFrom"]["fieldRef"], self.object) if "valueFrom" in one else one["value"]
-            known[one["name"]] = value.replace("$(POD_NAME)", known.get("POD_NAME", ""))
+            known[one["name"]] = re.sub(r"\$\((\w+)\)", lambda reference: known.get(reference[1], reference[0]), value)
         return known
 
     def serve(self) -> int:

@@ -26,7 +26,7 @@ def decoded(data: dict[str, str]) -> dict[str, bytes]:
 
 
 def field(reference: Json, pod: Json) -> str:
-    known = {f"metadata.annotations['{key}']": value for key, value in pod["metadata"].get("annotations", {}).items()}
+    known = {f"metadata.{kind}['{key}']": value for kind in ("annotations", "labels") for key, value in pod["metadata"].get(kind, {}).items()}
     return str((known | {"metadata.name": pod["metadata"]["name"], "metadata.namespace": NAMESPACE}).get(reference["fieldPath"], ""))
 
 
