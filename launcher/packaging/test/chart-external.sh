@@ -27,11 +27,13 @@ check_chart_external_values() {
   equal '' "$(external_template --show-only templates/configmap.yaml 2>&1 | grep cluster.secret)"
 
   step "refuses what cannot work"
-  refuses 'needs external.domain' external_template --set external.domain=
+  for value in '' '*.example.com' 10.0.0.1 example.com:9095; do
+    refuses 'external.domain=.* must be a domain' external_template --set "external.domain=$value"
+  done
   refuses 'needs external.secretName.* \*.kafka.example.com' external_template --set external.secretName=
   refuses 'needs external.clientCaSecretName' external_template --set external.authentication=certificate
   refuses 'clientCaSecretName has no effect' external_template --set external.authentication=none,external.clientCaSecretName=ca
-  for value in 'domain=*.example.com' domain=10.0.0.1 domain=example.com:9095 port=0 authentication=tls 'sourceRanges[0]=10.0.0.1' annotations.a=1; do
+  for value in port=0 authentication=tls 'sourceRanges[0]=10.0.0.1' annotations.a=1; do
     refuses "external.${value%%[=[]*}" external_template --set "external.$value"
   done
   for value in config.listeners=EXTERNAL://:1 config.listeners=TLS://:9095 'extraPorts[0].name=a,extraPorts[0].port=9095'; do
@@ -40,6 +42,7 @@ check_chart_external_values() {
 }
 
 check_chart_external_access() {
+  local pod
   prepare_outside
   step "installs without external access"
   echo "{hooks: {watchSeconds: 2}, heapOptions: -Xmx256m $quick_jvm -XX:+UseSerialGC}" >values.yaml
@@ -71,7 +74,7 @@ check_chart_external_access() {
 }
 
 check_chart_external_install() {
-  local tls=(-b "$bootstrap" -X security.protocol=SSL -X ssl.ca.location=tls.crt -L -m 20)
+  local number pod tls=(-b "$bootstrap" -X security.protocol=SSL -X ssl.ca.location=tls.crt -L -m 20)
   prepare_outside
   openssl req -x509 -newkey rsa:2048 -nodes -days 90 -subj /CN=client -keyout client.key -out ca.crt 2>/dev/null
   store secret generic clients --from-file ca.crt
@@ -81,7 +84,7 @@ controllers: 1
 hooks: {watchSeconds: 2}
 heapOptions: -Xmx256m $quick_jvm -XX:+UseSerialGC
 rackFromZone: true
-external: {port: 9443, combinedPem: tls-combined.pem, authentication: certificate, clientCaSecretName: clients}
+external: {port: 9443, authentication: certificate, clientCaSecretName: clients}
 YAML
   step "refuses racks while the machines have no zone"
   refuses 'has told this pod no zone' upgrade --set "$external"
@@ -99,11 +102,20 @@ YAML
   refuses 'alert.*certificate' outside "${kcat[@]}" "${tls[@]}"
 
   step "loads a renewed certificate by itself from a combined entry"
+  prints 'applied: pods=2' upgrade --reuse-values --set external.combinedPem=tls-combined.pem
   first_processes=$(processes)
   issue_wildcard
   eventually has_renewed gregor-0
   eventually has_renewed gregor-1
   equal "$first_processes" "$(processes)"
+
+  step "admits everybody when asked, and requires a login again"
+  prints 'applied: pods=2' upgrade --reuse-values --set external.authentication=none,external.clientCaSecretName=
+  prints '2 brokers' outside "${kcat[@]}" "${tls[@]}"
+  prints 'applied: pods=2' upgrade --reuse-values --set external.authentication=sasl,external.combinedPem=
+  refuses 'Failed to acquire metadata' outside "${kcat[@]}" "${tls[@]}"
+  client register gregor-0:9092 secret
+  visits 0 1
 }
 
 # The names of the domain lead to the load balancer, and no other name resolves.
@@ -123,13 +135,13 @@ issue_wildcard() {
 }
 
 has_renewed() {
-  [[ $(openssl s_client -connect "$bootstrap" -servername "$1.kafka.example.com" </dev/null) == *"$(<tls.crt)"* ]]
+  [[ $(outside openssl s_client -connect "$bootstrap" -servername "$1.kafka.example.com" </dev/null) == *"$(<tls.crt)"* ]]
 }
 
 # client ARGUMENT... runs OutsideClient, which only registers its user from inside.
 client() {
   local from=outside
-  [[ $1 != register ]] || from=command
+  [[ $1 != register ]] || from='command'
   "$from" timeout 300 java "$quick_jvm" -XX:+UseSerialGC -Dlogback.configurationFile=image/opt/gregor/config/logback-tools.xml \
     -cp 'image/opt/gregor/lib/*:image/opt/gregor/bundles/10/*' "$here/OutsideClient.java" "$@"
 }

@@ -18,8 +18,9 @@
 
 {{- $config := .Values.config | default dict }}
 {{- with include "gregor.external" . | fromYaml }}
-{{- if not .domain }}
-{{- fail "external.enabled=true needs external.domain, such as kafka.example.com" }}
+{{- $domain := .domain | default "" }}
+{{- if not (regexMatch "^([a-z0-9][a-z0-9-]*[.])*[a-z][a-z0-9-]*$" $domain) }}
+{{- fail (printf "external.domain=%q must be a domain in lower case, without * or a port, such as kafka.example.com" $domain) }}
 {{- end }}
 {{- if not .secretName }}
 {{- fail (printf "external.enabled=true needs external.secretName, a TLS Secret with a certificate for *.%s" .domain) }}
