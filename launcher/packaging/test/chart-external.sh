@@ -112,7 +112,7 @@ YAML
   step "admits everybody when asked, and requires a login again"
   prints 'applied: pods=2' upgrade --reuse-values --set external.authentication=none,external.clientCaSecretName=
   prints '2 brokers' outside "${kcat[@]}" "${tls[@]}"
-  prints 'applied: pods=2' upgrade --reuse-values --set external.authentication=sasl,external.combinedPem=
+  prints 'applied: pods=2' upgrade --reuse-values --set external.authentication=sasl,external.clientCaSecretName=,external.combinedPem=
   refuses 'Failed to acquire metadata' outside "${kcat[@]}" "${tls[@]}"
   client register gregor-0:9092 secret
   visits 0 1

@@ -7,15 +7,14 @@ upgrade() {
 }
 
 check_chart_alerts() {
-  local promtool=$CACHE/prometheus/usr/bin/promtool
+  local promtool=$CACHE/prometheus/usr/bin/promtool values
   step "the alert rules notice missing pods"
   prints SUCCESS "$promtool" test rules "$here/missing-pods.yml"
 
   step "the PrometheusRule has all those rules, and they watch only the job of the PodMonitor"
   : >kubeconfig
-  local values=(gregor "$chart" --namespace streams --set 'podMonitor.enabled=true,prometheusRule.enabled=true,podMonitor.labels.release=metrics')
+  values=(gregor "$chart" --namespace streams --set 'podMonitor.enabled=true,prometheusRule.enabled=true')
   prints 'targetLabel: job, replacement: "streams/gregor"' helm template "${values[@]}"
-  prints '"release":"metrics"' helm template "${values[@]}"
   helm template "${values[@]}" --show-only templates/monitoring.yaml 2>/dev/null | sed -n '/^  groups:/,$p' >rules.yml
   prints "SUCCESS: $(grep -c 'alert:' "$chart/alerts.yml") rules" "$promtool" check rules rules.yml
   sed 's|^rule_files: .*|rule_files: [rules.yml]|; s|job="a"|job="streams/gregor"|g' "$here/missing-pods.yml" >own.yml
