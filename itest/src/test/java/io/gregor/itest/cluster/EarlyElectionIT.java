@@ -74,7 +74,7 @@ class EarlyElectionIT {
         String off = "gregor.early.fencing.enable=false";
         assertThat(cluster.shell(1, "config:set " + off + " --cluster").status())
                 .isZero();
-        voters.forEach(id -> soon().until(() -> cluster.shell(id, "config:get gregor.early.fencing.enable")
+        voters.forEach(id -> soon().until(() -> cluster.shell(id, "config:show gregor.early.fencing.enable")
                 .output()
                 .contains("false")));
         long before = hurries();
