@@ -225,8 +225,7 @@ class OnePortIT {
 
             soon().untilAsserted(
                             () -> assertThat(cluster.shell(1, "cluster:status").output())
-                                    .containsIgnoringWhitespaces("send no server name (SNI)")
-                                    .contains("client=itest"));
+                                    .contains("no server name (SNI) from client=itest"));
         }
     }
 

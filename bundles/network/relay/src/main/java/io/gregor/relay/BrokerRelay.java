@@ -193,10 +193,8 @@ public final class BrokerRelay implements ConnectionRouter, StatusSource {
                         Condition.Level.WARNING,
                         CHECK,
                         listener,
-                        "these clients of listener=" + listener
-                                + " send no server name (SNI) in their TLS greeting, so they stay at whichever broker"
-                                + " they reach; upgrade them, or give them a listener with an address for each broker: "
-                                + clients,
+                        "no server name (SNI) from " + clients + " on listener=" + listener
+                                + ", so each stays at whichever broker it reaches; upgrade it, or give it a listener with an address for each broker",
                         "connection:list listener=" + listener)
                 .withNodes(List.of(fixed.nodeId())));
     }
