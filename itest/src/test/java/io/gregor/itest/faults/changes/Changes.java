@@ -44,6 +44,7 @@ public final class Changes implements Part {
     private PluginChanges plugins;
     private RolloutChanges rollouts;
     private UpdateChanges updates;
+    private Optional<LoadBalancer> balancer = Optional.empty();
 
     /**
      * With {@code wantedUpdates} above 0, the run ends after so many rounds of the change {@code update}. That change
@@ -57,6 +58,11 @@ public final class Changes implements Part {
     /** Whether the TLS listeners, which only this part brings, use BoringSSL. */
     public static boolean usesBoringSsl() {
         return Boolean.getBoolean("gregor.faults.boringssl");
+    }
+
+    /** Whether the load reaches the brokers through a {@link LoadBalancer} and their relays. */
+    public static boolean usesRelay() {
+        return Boolean.getBoolean("gregor.faults.relay");
     }
 
     @Override
@@ -119,6 +125,9 @@ public final class Changes implements Part {
         plugins = new PluginChanges(testbed, steps);
         rollouts = new RolloutChanges(testbed, steps, plugins);
         updates = new UpdateChanges(testbed, steps, updateTo);
+        if (usesRelay()) {
+            balancer = Optional.of(new LoadBalancer(testbed));
+        }
         try {
             Files.writeString(authorities(), Security.authorities());
         } catch (IOException fault) {
@@ -141,11 +150,12 @@ public final class Changes implements Part {
     @Override
     public void clientSettings(boolean isLibrdkafka, Map<String, String> client) {
         client.putAll(isLibrdkafka ? Security.ofLibrdkafka(authorities()) : Security.ofJavaClient());
+        Stream<String> hosts = usesRelay()
+                ? Stream.of(LoadBalancer.BOOTSTRAP)
+                : testbed.voters().stream().map(Node::address);
         client.put(
                 "bootstrap.servers",
-                testbed.voters().stream()
-                        .map(node -> node.address() + ":" + Listener.SECURE.port())
-                        .collect(Collectors.joining(",")));
+                hosts.map(host -> host + ":" + Listener.SECURE.port()).collect(Collectors.joining(",")));
     }
 
     @Override
@@ -164,6 +174,7 @@ public final class Changes implements Part {
         if (testbed.timeline().findings().isEmpty()) {
             testbed.nodes().forEach(settings::awaitAccepted);
             steps.awaitOnAll(testbed.nodes(), "the present credentials", credentials::assertPresent);
+            balancer.ifPresent(LoadBalancer::requireRelayed);
             if (updates.rounds() < wantedUpdates) {
                 throw new IllegalStateException(
                         "rounds=" + updates.rounds() + " of --updates=" + wantedUpdates + "; raise --minutes");
@@ -182,6 +193,7 @@ public final class Changes implements Part {
 
     @Override
     public void close() {
+        balancer.ifPresent(LoadBalancer::close);
         if (updates != null) {
             updates.deleteRelease();
         }

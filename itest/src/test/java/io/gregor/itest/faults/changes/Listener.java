@@ -1,9 +1,11 @@
 package io.gregor.itest.faults.changes;
 
 import io.gregor.itest.faults.Node;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,13 +41,27 @@ record Listener(String name, int port, String protocol) {
     static Map<String, String> settings(Node node, boolean isVoter, List<Listener> changing) {
         List<Listener> all =
                 Stream.concat(Stream.of(CLIENT, CONTROLLER), changing.stream()).toList();
-        return Map.of(
+        Map<String, String> settings = new HashMap<>();
+        settings.put(
                 "listeners",
-                all.stream()
-                        .filter(one -> isVoter || !one.equals(CONTROLLER))
-                        .map(one -> one.name + "://" + node.address() + ":" + one.port)
-                        .collect(Collectors.joining(",")),
-                "listener.security.protocol.map",
-                all.stream().map(one -> one.name + ":" + one.protocol).collect(Collectors.joining(",")));
+                joined(all.stream().filter(one -> isVoter || !one.equals(CONTROLLER)), one -> one.at(node.address())));
+        settings.put("listener.security.protocol.map", joined(all.stream(), one -> one.name + ":" + one.protocol));
+        if (Changes.usesRelay()) {
+            settings.put(
+                    "advertised.listeners",
+                    joined(
+                            all.stream().filter(one -> !one.equals(CONTROLLER)),
+                            one -> one.at(
+                                    one.name.equals(SECURE.name) ? LoadBalancer.nameOf(node.id()) : node.address())));
+        }
+        return settings;
+    }
+
+    private String at(String host) {
+        return name + "://" + host + ":" + port;
+    }
+
+    private static String joined(Stream<Listener> listeners, Function<Listener, String> entry) {
+        return listeners.map(entry).collect(Collectors.joining(","));
     }
 }

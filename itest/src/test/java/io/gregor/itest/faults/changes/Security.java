@@ -40,6 +40,9 @@ final class Security {
         settings.put(Listener.SECURE.key(PLAIN_JAAS), plain(LOAD, LOAD));
         settings.put(
                 Listener.SECURE.key("scram-sha-256.sasl.jaas.config"), ScramLoginModule.class.getName() + " required;");
+        if (Changes.usesRelay()) {
+            settings.put(Listener.SECURE.key("gregor.relay.enable"), "true");
+        }
         return settings;
     }
 

@@ -77,9 +77,10 @@ public final class Main {
         Program program = plan.program();
         Selection selection = Selection.of(
                 parts(options.updates(), options.updateTo()), options.faults(), options.changes(), program.isKafka());
-        if (Changes.usesBoringSsl() && selection.parts().stream().noneMatch(Changes.class::isInstance)) {
-            throw new IllegalArgumentException(
-                    "--boringssl needs a run with TLS; add a change such as --changes certificates");
+        if ((Changes.usesBoringSsl() || Changes.usesRelay())
+                && selection.parts().stream().noneMatch(Changes.class::isInstance)) {
+            throw new IllegalArgumentException((Changes.usesRelay() ? "--relay" : "--boringssl")
+                    + " needs a run with TLS; add a change such as --changes certificates");
         }
         print(options.command());
         print("starting " + plan.voters() + " nodes of " + program.name() + " in " + plan.directory());
