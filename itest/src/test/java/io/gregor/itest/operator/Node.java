@@ -117,7 +117,10 @@ final class Node {
             Commands.run(List.of("touch", gate().toString()));
         }
         script.add("gregor start %s/server.properties --home %s & node%d=$!".formatted(this, this, id));
-        process.start(GREGOR, file(), List.of());
+        process.start(
+                GREGOR.withJvmOptions(List.of("-Djdk.net.hosts.file=" + home().resolveSibling(Site.HOSTS))),
+                file(),
+                List.of());
         layers = layers.reloaded();
         isUp = true;
     }

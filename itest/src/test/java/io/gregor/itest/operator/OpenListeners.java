@@ -21,14 +21,16 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 final class OpenListeners implements Subject {
     private final Site site;
     private final Machines machines;
+    private final Relays relays;
     private final Map<Node, Map<String, Listener>> open = new HashMap<>();
 
     /** What each port has last been seen to present. Handshakes are costly, so only the others are also checked at once. */
     private final Map<Integer, String> seen = new HashMap<>();
 
-    OpenListeners(Site site, Machines machines) {
+    OpenListeners(Site site, Machines machines, Relays relays) {
         this.site = site;
         this.machines = machines;
+        this.relays = relays;
     }
 
     /** The node's open listeners by name. */
@@ -119,10 +121,11 @@ final class OpenListeners implements Subject {
                                 Answer.of(port, SecurityProtocol.PLAINTEXT).security())
                         .as("port=%d, which no listener of %s has", port, node)
                         .isEqualTo(Answer.CLOSED));
+        String listeners = ServerProperties.listeners(site, node, node.layers())
+                + relays.entry(node).map(entry -> "," + entry).orElse("");
         assertThat(described(node).split(",", -1))
                 .as("the listeners in DescribeConfigs of %s", node)
-                .containsExactlyInAnyOrder(
-                        ServerProperties.listeners(site, node, node.layers()).split(",", -1));
+                .containsExactlyInAnyOrder(listeners.split(",", -1));
     }
 
     private Answer checkSecurity(Node node, String name) {

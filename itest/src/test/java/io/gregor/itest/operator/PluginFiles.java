@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.cluster.Waits;
-import io.gregor.itest.operator.Build.Kind;
+import io.gregor.itest.operator.plugin.Build;
+import io.gregor.itest.operator.plugin.Build.Kind;
 import io.gregor.testkit.Folders;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -12,13 +12,14 @@ import java.util.stream.Stream;
  */
 final class Ports implements AutoCloseable {
     private static final int FOR_LISTENERS = 8;
+    private static final int FOR_THE_RELAY = 2;
 
     private final List<FreePorts.Reserved> reserved = new ArrayList<>();
     private final List<Integer> bases;
 
     Ports(int nodes) {
         bases = Stream.generate(() -> reserveRow(nodes))
-                .limit(3 + FOR_LISTENERS)
+                .limit(3 + FOR_LISTENERS + FOR_THE_RELAY)
                 .toList();
     }
 
@@ -48,7 +49,12 @@ final class Ports implements AutoCloseable {
 
     /** The base ports of the operator's listeners. They are few, so that one listener often gets another's former port. */
     List<Integer> bases() {
-        return bases.subList(3, bases.size());
+        return bases.subList(3, 3 + FOR_LISTENERS);
+    }
+
+    /** The base ports between which the listener of {@link Relays} moves. */
+    List<Integer> relayBases() {
+        return bases.subList(3 + FOR_LISTENERS, bases.size());
     }
 
     @Override

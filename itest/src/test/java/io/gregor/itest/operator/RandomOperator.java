@@ -18,6 +18,7 @@ final class RandomOperator implements AutoCloseable {
     private static final int CLIENT_PERCENT = Integer.getInteger("gregor.operator.clients", 15);
     private static final int STOP_PERCENT = Integer.getInteger("gregor.operator.stops", 4);
     private static final int PAIR_PERCENT = Integer.getInteger("gregor.operator.pairs", 4);
+    private static final int RELAY_PERCENT = Integer.getInteger("gregor.operator.relays", 15);
 
     private final long seed;
     private final boolean hasPlugins;
@@ -29,6 +30,7 @@ final class RandomOperator implements AutoCloseable {
     private final AdminClients clients;
     private final StoppedApplies stops;
     private final CommandPairs pairs;
+    private final Relays relays;
     private final Site site;
     private final Machines machines;
     private final FileEdits files;
@@ -45,7 +47,8 @@ final class RandomOperator implements AutoCloseable {
         machines = new Machines(site);
         Changes changes = new Changes(site, subjects);
         files = new FileEdits(site, changes);
-        OpenListeners open = new OpenListeners(site, machines);
+        relays = new Relays(site, changes, new Dice(43 * seed + 4), directory);
+        OpenListeners open = new OpenListeners(site, machines, relays);
         plugins = new PluginFiles(site, new Dice(~seed));
         Rollouts rollouts = new Rollouts(site, changes);
         subjects.addAll(List.of(
@@ -61,7 +64,8 @@ final class RandomOperator implements AutoCloseable {
                 new ClusterValues(site, changes),
                 rollouts,
                 new Homes(site, subjects, plugins, rollouts),
-                new HiddenEdits()));
+                new HiddenEdits(),
+                relays));
         masks = new Masks(site, new Dice(Long.rotateLeft(seed, Integer.SIZE)));
         stateFiles = new StateFiles(site, changes, open, new Dice(seed * seed), this::follow);
         clients = new AdminClients(site, new Dice(31 * seed + 1));
@@ -109,6 +113,10 @@ final class RandomOperator implements AutoCloseable {
                         && !site.running().isEmpty()
                         && clients.dice().inPercent(CLIENT_PERCENT)) {
                     take(lots(clients.steps().stream()), clients.dice(), ++number);
+                } else if (entrances == null
+                        && site.nodes().size() > 1
+                        && relays.dice().inPercent(RELAY_PERCENT)) {
+                    take(lots(relays.ownSteps().stream()), relays.dice(), ++number);
                 } else if (hasPlugins && plugins.dice().oneIn(2)) {
                     take(pluginLots, plugins.dice(), ++number);
                 } else {
@@ -188,7 +196,7 @@ final class RandomOperator implements AutoCloseable {
 
                 step=%d has failed: %s
 
-                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d -Dgregor.operator.clients=%d -Dgregor.operator.stops=%d -Dgregor.operator.pairs=%d
+                repeat it with: .ci/test 'RandomOperatorIT#%s*' -Dgregor.operator.nodes=%d -Dgregor.operator.seed=%d -Dgregor.operator.steps=%d -Dgregor.operator.plugins=%b -Dgregor.operator.masks=%d -Dgregor.operator.files=%d -Dgregor.operator.clients=%d -Dgregor.operator.stops=%d -Dgregor.operator.pairs=%d -Dgregor.operator.relays=%d
                 """
                 .formatted(
                         site.script().text(),
@@ -203,13 +211,15 @@ final class RandomOperator implements AutoCloseable {
                         filePercent,
                         CLIENT_PERCENT,
                         STOP_PERCENT,
-                        PAIR_PERCENT);
+                        PAIR_PERCENT,
+                        RELAY_PERCENT);
     }
 
     @Override
     public void close() {
         Optional.ofNullable(entrances).ifPresent(Entrances::close);
         masks.close();
+        relays.close();
         site.close();
         machines.close();
     }

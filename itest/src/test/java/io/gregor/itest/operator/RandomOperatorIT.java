@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Finds the faults that need several of an operator's steps in a row. The properties {@code gregor.operator.nodes},
  * {@code gregor.operator.seed}, {@code gregor.operator.steps}, {@code gregor.operator.plugins},
  * {@code gregor.operator.masks}, {@code gregor.operator.files}, {@code gregor.operator.clients},
- * {@code gregor.operator.stops} and {@code gregor.operator.pairs} choose another run.
+ * {@code gregor.operator.stops}, {@code gregor.operator.pairs} and {@code gregor.operator.relays} choose another run.
  */
 class RandomOperatorIT {
     static Stream<Arguments> runs() {

@@ -2,6 +2,7 @@ package io.gregor.itest.operator;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gregor.itest.operator.plugin.Build;
 import io.gregor.itest.operator.plugin.Quoter;
 import io.gregor.itest.operator.text.Text;
 import io.gregor.itest.plugins.PluginJar;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.itest.operator.PluginFiles.Folder;
+import io.gregor.itest.operator.plugin.Build;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

@@ -1,6 +1,11 @@
 package io.gregor.itest.operator;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -8,6 +13,9 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 
 /** What all subjects share. */
 record Site(List<Node> nodes, Ports ports, Dice dice, Script script) implements AutoCloseable {
+    /** The file in the run's directory in which the nodes look up names, so that they ask no name server. */
+    static final String HOSTS = "hosts";
+
     /** Starts no node. */
     static Site in(Path directory, int nodeCount, long seed) {
         Script script = new Script();
@@ -16,7 +24,19 @@ record Site(List<Node> nodes, Ports ports, Dice dice, Script script) implements 
         List<Node> nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(id -> new Node(id, ports.interBroker(id), directory.resolve("node-" + id), script))
                 .toList();
+        writeHosts(directory, nodeCount + 1);
         return new Site(nodes, ports, new Dice(seed), script);
+    }
+
+    private static void writeHosts(Path directory, int brokers) {
+        try {
+            List<String> names = new ArrayList<>(
+                    List.of(Node.HOST, "localhost", InetAddress.getLocalHost().getHostName()));
+            IntStream.rangeClosed(1, brokers).mapToObj(Relays::nameOf).forEach(names::add);
+            Files.write(directory.resolve(HOSTS), List.of(String.join(" ", names)));
+        } catch (IOException fault) {
+            throw new UncheckedIOException(fault);
+        }
     }
 
     List<Node> running() {

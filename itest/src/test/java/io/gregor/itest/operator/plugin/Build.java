@@ -1,23 +1,22 @@
-package io.gregor.itest.operator;
+package io.gregor.itest.operator.plugin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gregor.itest.operator.library.Library;
-import io.gregor.itest.operator.plugin.Teller;
 import io.gregor.itest.plugins.PluginJar;
 import java.io.IOException;
 import java.util.List;
 
 /** One version of a plugin or of the library. Only that of {@link #SOURCE} needs a compiler. Immutable. */
-record Build(String name, Kind kind, int serial) {
-    static final String LIBRARY = "library";
-    static final String SOURCE = "Gamma";
+public record Build(String name, Kind kind, int serial) {
+    public static final String LIBRARY = "library";
+    public static final String SOURCE = "Gamma";
 
     /** Each is also the PID of its component. */
-    static final List<String> PLUGINS = List.of("alpha", "beta", SOURCE);
+    public static final List<String> PLUGINS = List.of("alpha", "beta", SOURCE);
 
     /** What a plugin needs, or which version the library has. */
-    enum Kind {
+    public enum Kind {
         PLAIN,
         CONFIGURED,
         LIBRARY_1,
@@ -25,20 +24,20 @@ record Build(String name, Kind kind, int serial) {
         FAILING;
 
         /** The major version of the library, or 0. */
-        int library() {
+        public int library() {
             return List.of(LIBRARY_1, LIBRARY_2).indexOf(this) + 1;
         }
     }
 
-    static short apiKey(String plugin) {
+    public static short apiKey(String plugin) {
         return (short) (10_100 + PLUGINS.indexOf(plugin));
     }
 
-    String version() {
+    public String version() {
         return kind.library() + "." + serial + ".0";
     }
 
-    byte[] bytes() throws IOException {
+    public byte[] bytes() throws IOException {
         String library = Library.class.getPackageName();
         PluginJar jar = PluginJar.named(name, version());
         if (name.equals(SOURCE)) {
@@ -57,7 +56,7 @@ record Build(String name, Kind kind, int serial) {
                 .bytes();
     }
 
-    static String component(String name, short apiKey, Kind kind, Class<?> handler) {
+    public static String component(String name, short apiKey, Kind kind, Class<?> handler) {
         return """
                 <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="%s" init="2" configuration-policy="%s">
                   <property name="api.key" type="Integer" value="%d"/>
