@@ -64,7 +64,8 @@ def run_kafka_python() -> None:
 
     producer = KafkaProducer(enable_idempotence=True, **LOGIN)
     start_writing(lambda key, partition: producer.send(TOPIC, VALUE.encode(), key, partition=partition).get())
-    for one in KafkaConsumer(TOPIC, group_id=TOPIC, auto_offset_reset="earliest", **LOGIN):
+    # Its heartbeat thread can take the response to a login from its main thread. Both then wait for the timeout, by default 305 s.
+    for one in KafkaConsumer(TOPIC, group_id=TOPIC, auto_offset_reset="earliest", request_timeout_ms=30_000, **LOGIN):
         report("read", one.key, now_ms(), one.partition, one.offset, one.value)
 
 
