@@ -42,6 +42,7 @@ final class Batch implements TypedBatch {
 
     private final CompletableFuture<Plan> plan;
     private final CompletableFuture<Void> ready;
+    private @Nullable Plan compiled;
     private @Nullable Replacer replacer;
 
     /** A reading on one topic. Immutable. */
@@ -141,7 +142,10 @@ final class Batch implements TypedBatch {
 
     /** Throws an {@link UndecidedException} until the reading is compiled. */
     Plan plan() {
-        return BatchSchemas.now(plan, "the compiled rule");
+        if (compiled == null) {
+            compiled = BatchSchemas.now(plan, "the compiled rule");
+        }
+        return compiled;
     }
 
     Replacer replacer() {

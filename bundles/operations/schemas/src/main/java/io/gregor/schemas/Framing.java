@@ -139,7 +139,9 @@ record Framing(Batch batch, Decoder decoder, FilteredRecord record, ByteBuffer b
     }
 
     private boolean hasByteOrderMark() {
-        return bytes.mismatch(BYTE_ORDER_MARK) == BYTE_ORDER_MARK.remaining()
+        return bytes.hasRemaining()
+                && bytes.get(bytes.position()) == BYTE_ORDER_MARK.get(0)
+                && bytes.mismatch(BYTE_ORDER_MARK) == BYTE_ORDER_MARK.remaining()
                 && isJson(bytes.duplicate().position(bytes.position() + BYTE_ORDER_MARK.remaining()));
     }
 

@@ -51,8 +51,17 @@ record Comparison(FieldPath place, boolean ifEqual, String text) {
         String wanted = text.replace("{user}", reader.getName());
         boolean isEqual = place.part() == Part.HEADERS
                 ? record.header(String.join(".", place.names())).equals(Optional.of(wanted))
-                : typed.values(place).stream().anyMatch(value -> equals(value, wanted));
+                : contains(typed.values(place), wanted);
         return isEqual == ifEqual;
+    }
+
+    private static boolean contains(List<Object> values, String wanted) {
+        for (Object value : values) {
+            if (equals(value, wanted)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean equals(Object value, String wanted) {

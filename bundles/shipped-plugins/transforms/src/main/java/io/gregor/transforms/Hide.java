@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,10 +113,7 @@ record Hide(Reading reading, List<List<Comparison>> alternatives, @Nullable Tomb
             return tombstones == Tombstones.HIDE ? REMOVAL : NONE;
         }
         try {
-            boolean holds = alternatives.isEmpty()
-                    ? typed.matches()
-                    : alternatives.stream()
-                            .anyMatch(all -> all.stream().allMatch(one -> one.holds(record, typed, scene.principal())));
+            boolean holds = alternatives.isEmpty() ? typed.matches() : anyHolds(record, typed, scene.principal());
             return holds ? REMOVAL : NONE;
         } catch (BadRecordException unreadable) {
             if (isTombstone && !unreadable.mayBeSound()) {
@@ -123,5 +121,18 @@ record Hide(Reading reading, List<List<Comparison>> alternatives, @Nullable Tomb
             }
             throw unreadable;
         }
+    }
+
+    private boolean anyHolds(FilteredRecord record, TypedRecord typed, KafkaPrincipal reader) {
+        for (List<Comparison> all : alternatives) {
+            int held = 0;
+            while (held < all.size() && all.get(held).holds(record, typed, reader)) {
+                held++;
+            }
+            if (held == all.size()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

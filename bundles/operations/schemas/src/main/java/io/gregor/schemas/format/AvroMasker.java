@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.apache.avro.Schema;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -91,8 +92,11 @@ final class AvroMasker {
         budget.spend(schema.parts.length);
         // All fields of a masked record are masked. Its tree serves many schemas, so it keeps none.
         @Nullable
-        PathTree[] below =
-                fields.isMasked() ? null : fields.byField(schema, schema.parts.length, i -> below(schema, i, fields));
+        PathTree[] below = fields.isMasked()
+                ? null
+                : fields.compiled(schema, PathTree[].class, () -> IntStream.range(0, schema.parts.length)
+                        .mapToObj(i -> below(schema, i, fields))
+                        .toArray(PathTree[]::new));
         for (int i = 0; i < schema.parts.length; i++) {
             walk(schema.parts[i], below == null ? fields : below[i]);
         }

@@ -54,7 +54,9 @@ final class JsonMasker {
         if (fields.isMasked()) {
             replace(shape);
         } else if (token == JsonToken.START_OBJECT) {
-            for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
+            for (String name = tokens.nextField(fields.initials());
+                    name != null;
+                    name = tokens.nextField(fields.initials())) {
                 PathTree below = fields.child(name);
                 if (below == null) {
                     tokens.skip();

@@ -15,6 +15,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads an object or array of strict JSON in valid UTF-8, well within Jackson's limits. It only ever accepts: for all else it throws
@@ -82,6 +83,19 @@ final class JsonScanner implements JsonTokens {
             token = isInObject ? name(first) : value(first);
         }
         return token;
+    }
+
+    @Override
+    public @Nullable String nextField(long initials) throws IOException {
+        while (next() == JsonToken.FIELD_NAME) {
+            String name = hasEscape || (initials & (1L << bytes[start + 1])) != 0 ? text() : null;
+            next();
+            if (name != null) {
+                return name;
+            }
+            skip();
+        }
+        return null;
     }
 
     private JsonToken finish() throws IOException {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * first, and on Jackson if that has a doubt. Owned by the calling thread.
  */
 interface JsonTokens {
+    long ANY_INITIAL = -1;
+
     /** Something that is done with the tokens of a record. It may be begun again, so it changes nothing but its budget. */
     interface Work<T extends @Nullable Object> {
         T on(JsonTokens tokens) throws IOException;
@@ -66,5 +69,19 @@ interface JsonTokens {
         String name = text();
         next();
         return name;
+    }
+
+    /** Like {@link #nextField()}, but it may skip fields whose names begin with none of these {@link #initials}. */
+    default @Nullable String nextField(long initials) throws IOException {
+        return nextField();
+    }
+
+    /** A set of bits, one for the first letter of each name. Letters may share a bit. */
+    static long initials(Set<String> names) {
+        long bits = 0;
+        for (String name : names) {
+            bits |= name.isEmpty() || name.charAt(0) > Byte.MAX_VALUE ? ANY_INITIAL : 1L << name.charAt(0);
+        }
+        return bits;
     }
 }

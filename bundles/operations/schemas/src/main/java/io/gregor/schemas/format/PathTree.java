@@ -3,11 +3,10 @@ package io.gregor.schemas.format;
 import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Mask;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,12 +23,12 @@ public final class PathTree {
     private final @Nullable PathTree others;
     private final boolean isMasked;
     private final boolean masksValue;
+    private final long initials;
 
-    /** For the last schema that has asked. Threads may race: it is immutable, and a lost one is made again. */
-    private @Nullable ByField byField;
+    /** For the last type that has asked. Threads may race: it is immutable, and a lost one is made again. */
+    private @Nullable Compiled compiled;
 
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record ByField(Object schema, @Nullable PathTree[] trees) {}
+    private record Compiled(Object type, Object result) {}
 
     /** @param isCertain false for a guess, and below a {@code *} */
     private record Way(List<String> names, boolean isCertain) {
@@ -54,6 +53,7 @@ public final class PathTree {
                     .forEach(way -> children.computeIfAbsent(way.names().get(0), this::below));
         }
         others = children.getOrDefault(FieldPath.ANY, isClosed ? UNLISTED : null);
+        initials = isMasked || others != null ? JsonTokens.ANY_INITIAL : JsonTokens.initials(children.keySet());
     }
 
     /** The tree of those paths that begin in one part. */
@@ -138,17 +138,19 @@ public final class PathTree {
         return dotted == null ? others : dotted.and(others);
     }
 
-    /** The trees below the fields of a record, by their index in its schema, so that no record looks up names. */
-    @Nullable
-    PathTree[] byField(Object schema, int count, IntFunction<@Nullable PathTree> below) {
-        ByField known = byField;
-        if (known == null || known.schema() != schema) {
-            @Nullable PathTree[] trees = new PathTree[count];
-            Arrays.setAll(trees, below);
-            known = new ByField(schema, trees);
-            byField = known;
+    /** The {@link JsonTokens#initials} of all names that have a {@link #child}. */
+    long initials() {
+        return initials;
+    }
+
+    /** What a masker derives from this tree for one type of record, so that no record looks up names. It must be immutable. */
+    <T> T compiled(Object type, Class<T> kind, Supplier<T> compiler) {
+        Compiled known = compiled;
+        if (known == null || known.type() != type) {
+            known = new Compiled(type, compiler.get());
+            compiled = known;
         }
-        return known.trees();
+        return kind.cast(known.result());
     }
 
     /** Both trees as one. */

@@ -85,7 +85,8 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
 
     private JsonNode fields(JsonTokens tokens, Wanted wanted) throws IOException {
         ObjectNode kept = syntax.mapper.createObjectNode();
-        for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
+        long initials = JsonTokens.initials(wanted.fields());
+        for (String name = tokens.nextField(initials); name != null; name = tokens.nextField(initials)) {
             if (!wanted.has(name)) {
                 tokens.skip();
             } else if (kept.replace(name, tokens.tree()) != null) {

@@ -14,6 +14,7 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.utils.Utils;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /** Replaces fields of a message in Protobuf's encoding, and copies the other bytes. Owned by the calling thread. */
 record ProtobufMasker(Replacer replacer) {
     private static final byte[] NOTHING = Splice.NOTHING;
+    private static final BitSet NO_TAGS = new BitSet();
+    private static final int WIRE_TYPE_BITS = 3;
+    private static final int COMPILED_FIELDS = 2_048;
+
     /** The messages that stand for one value, so that a path may show them. */
     private static final Set<String> SINGLE_VALUES = Set.of(
             MessageNode.DECIMAL,
@@ -39,18 +44,20 @@ record ProtobufMasker(Replacer replacer) {
         }
         Splice out = new Splice(bytes);
         CodedInputStream in = CodedInputStream.newInstance(bytes);
-        @Nullable
-        PathTree[] byField = fields.isMasked() || type.getOptions().getMapEntry()
-                ? null
-                : fields.byField(type, type.getFieldCount(), i -> named(type.getField(i), fields));
+        BitSet copied = fields.isMasked() || fields.isClosed()
+                ? NO_TAGS
+                : fields.compiled(type, BitSet.class, () -> copiedTags(type, fields));
         while (!in.isAtEnd()) {
             int start = in.getTotalBytesRead();
             int tag = in.readTag();
             if (!in.skipField(tag)) {
                 throw new InvalidProtocolBufferException("a group ends that has not begun");
             }
+            if (tag > 0 && copied.get(tag)) {
+                continue;
+            }
             FieldDescriptor field = known(type, tag, fields, bytes);
-            PathTree below = field == null || byField == null ? below(field, fields, bytes) : byField[field.getIndex()];
+            PathTree below = below(field, fields, bytes);
             byte[] next = below == null
                     ? null
                     : field(field, ByteBuffer.wrap(bytes, start, in.getTotalBytesRead() - start), below, depth);
@@ -59,6 +66,20 @@ record ProtobufMasker(Replacer replacer) {
             }
         }
         return out.result();
+    }
+
+    /** The usual tags of the fields of which nothing is masked. In an entry of a map, that depends on the key. */
+    private static BitSet copiedTags(Descriptor type, PathTree fields) {
+        BitSet tags = new BitSet();
+        for (FieldDescriptor field : type.getFields()) {
+            if (!type.getOptions().getMapEntry()
+                    && field.getNumber() < COMPILED_FIELDS
+                    && named(field, fields) == null) {
+                tags.set((field.getNumber() << WIRE_TYPE_BITS)
+                        | field.getLiteType().getWireType());
+            }
+        }
+        return tags;
     }
 
     /** Null for an extension. A closed tree drops each field that the schema lacks; another cannot tell whether it is a secret. */

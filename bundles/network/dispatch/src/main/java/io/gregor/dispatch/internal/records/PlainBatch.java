@@ -122,9 +122,10 @@ final class PlainBatch implements SentBatch {
 
     private static void write(@Nullable ByteBuffer field, ByteBuffer out) {
         ByteUtils.writeVarint(field == null ? NULL_LENGTH : field.remaining(), out);
-        if (field != null) {
-            out.put(out.position(), field, field.position(), field.remaining())
-                    .position(out.position() + field.remaining());
+        if (field != null && field.hasArray()) {
+            out.put(field.array(), field.arrayOffset() + field.position(), field.remaining());
+        } else if (field != null) {
+            out.put(field.duplicate());
         }
     }
 }
