@@ -214,7 +214,7 @@ public final class PluginCommands implements CommandSet {
                 "[--max-latency Nx]: its latency limit, as a multiple of the previous version's; default 2x"
             },
             example = "plugin:try /opt/new/masking-1.1.0.jar --share 10% --for 30m",
-            details = "See docs/operate/plugins.md#try-a-plugin-on-some-connections.",
+            details = "See docs/operate/try-a-plugin.md.",
             console = Need.OWNER,
             httpOptions = {"--share", "--for", "--max-errors", "--max-latency"})
     public Details _try(Invocation call) {
