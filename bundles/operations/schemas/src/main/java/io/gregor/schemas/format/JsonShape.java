@@ -151,13 +151,14 @@ final class JsonShape {
             return false;
         }
         long seen = 0;
+        long initials = kept == null ? 0 : wanted.initials();
         for (String name = tokens.nextField(); name != null; name = tokens.nextField()) {
             Property property = properties.get(name);
             JsonShape shape = property == null ? others : property.shape();
             long bit = property == null ? 0 : property.bit();
             JsonToken token = tokens.current();
             if ((seen & bit) != 0
-                    || !((kept != null && wanted.has(name))
+                    || !((kept != null && (initials & JsonTokens.initial(name)) != 0 && wanted.has(name))
                             ? keeps(shape, tokens, name, kept, budget)
                             : fits(shape, token, tokens, budget))) {
                 return false;

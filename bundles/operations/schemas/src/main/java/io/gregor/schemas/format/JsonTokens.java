@@ -80,8 +80,12 @@ interface JsonTokens {
     static long initials(Set<String> names) {
         long bits = 0;
         for (String name : names) {
-            bits |= name.isEmpty() || name.charAt(0) > Byte.MAX_VALUE ? ANY_INITIAL : 1L << name.charAt(0);
+            bits |= initial(name);
         }
         return bits;
+    }
+
+    static long initial(String name) {
+        return name.isEmpty() || name.charAt(0) > Byte.MAX_VALUE ? ANY_INITIAL : 1L << name.charAt(0);
     }
 }

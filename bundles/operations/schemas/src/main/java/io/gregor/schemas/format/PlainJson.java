@@ -85,7 +85,7 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
 
     private JsonNode fields(JsonTokens tokens, Wanted wanted) throws IOException {
         ObjectNode kept = syntax.mapper.createObjectNode();
-        long initials = JsonTokens.initials(wanted.fields());
+        long initials = wanted.initials();
         for (String name = tokens.nextField(initials); name != null; name = tokens.nextField(initials)) {
             if (!wanted.has(name)) {
                 tokens.skip();

@@ -14,7 +14,6 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.kafka.common.utils.Utils;
@@ -23,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /** Replaces fields of a message in Protobuf's encoding, and copies the other bytes. Owned by the calling thread. */
 record ProtobufMasker(Replacer replacer) {
     private static final byte[] NOTHING = Splice.NOTHING;
-    private static final BitSet NO_TAGS = new BitSet();
-    private static final int WIRE_TYPE_BITS = 3;
-    private static final int COMPILED_FIELDS = 2_048;
 
     /** The messages that stand for one value, so that a path may show them. */
     private static final Set<String> SINGLE_VALUES = Set.of(
@@ -37,6 +33,38 @@ record ProtobufMasker(Replacer replacer) {
             "google.type.Decimal",
             "google.type.Money");
 
+    /** A field with its usual tag, and what is masked of it. */
+    private record Step(int tag, FieldDescriptor field, @Nullable PathTree below) {}
+
+    /** The steps of one type by the fields' numbers. An entry of a map has none, because its key decides. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Plan(@Nullable Step[] steps) {
+        static final Plan NONE = new Plan(new Step[0]);
+        private static final int WIRE_TYPE_BITS = 3;
+        private static final int FIELD_NUMBERS = 256;
+
+        static Plan of(Descriptor type, PathTree fields) {
+            @Nullable
+            Step[] steps =
+                    new Step[type.getOptions().getMapEntry() ? 0 : Math.min(FIELD_NUMBERS, 4 * type.getFieldCount())];
+            for (FieldDescriptor field : type.getFields()) {
+                if (field.getNumber() < steps.length) {
+                    int tag = (field.getNumber() << WIRE_TYPE_BITS)
+                            | field.getLiteType().getWireType();
+                    steps[field.getNumber()] = new Step(tag, field, named(field, fields));
+                }
+            }
+            return new Plan(steps);
+        }
+
+        @Nullable
+        Step step(int tag) {
+            int number = WireFormat.getTagFieldNumber(tag);
+            Step step = number < steps.length ? steps[number] : null;
+            return step != null && step.tag() == tag ? step : null;
+        }
+    }
+
     /** Null if the message has none of the fields. */
     byte @Nullable [] message(Descriptor type, byte[] bytes, PathTree fields, int depth) throws IOException {
         if (depth > Budget.MAX_DEPTH) {
@@ -44,20 +72,16 @@ record ProtobufMasker(Replacer replacer) {
         }
         Splice out = new Splice(bytes);
         CodedInputStream in = CodedInputStream.newInstance(bytes);
-        BitSet copied = fields.isMasked() || fields.isClosed()
-                ? NO_TAGS
-                : fields.compiled(type, BitSet.class, () -> copiedTags(type, fields));
+        Plan plan = fields.isMasked() ? Plan.NONE : fields.compiled(type, Plan.class, () -> Plan.of(type, fields));
         while (!in.isAtEnd()) {
             int start = in.getTotalBytesRead();
             int tag = in.readTag();
             if (!in.skipField(tag)) {
                 throw new InvalidProtocolBufferException("a group ends that has not begun");
             }
-            if (tag > 0 && copied.get(tag)) {
-                continue;
-            }
-            FieldDescriptor field = known(type, tag, fields, bytes);
-            PathTree below = below(field, fields, bytes);
+            Step step = plan.step(tag);
+            FieldDescriptor field = step == null ? known(type, tag, fields, bytes) : step.field();
+            PathTree below = step == null ? below(field, fields, bytes) : step.below();
             byte[] next = below == null
                     ? null
                     : field(field, ByteBuffer.wrap(bytes, start, in.getTotalBytesRead() - start), below, depth);
@@ -66,20 +90,6 @@ record ProtobufMasker(Replacer replacer) {
             }
         }
         return out.result();
-    }
-
-    /** The usual tags of the fields of which nothing is masked. In an entry of a map, that depends on the key. */
-    private static BitSet copiedTags(Descriptor type, PathTree fields) {
-        BitSet tags = new BitSet();
-        for (FieldDescriptor field : type.getFields()) {
-            if (!type.getOptions().getMapEntry()
-                    && field.getNumber() < COMPILED_FIELDS
-                    && named(field, fields) == null) {
-                tags.set((field.getNumber() << WIRE_TYPE_BITS)
-                        | field.getLiteType().getWireType());
-            }
-        }
-        return tags;
     }
 
     /** Null for an extension. A closed tree drops each field that the schema lacks; another cannot tell whether it is a secret. */
@@ -178,14 +188,15 @@ record ProtobufMasker(Replacer replacer) {
                     .toByteArray();
         }
         String file = type.getFile().getName();
-        boolean isWhole = (file.startsWith("google/protobuf/") || file.startsWith("google/type/"))
+        boolean isWhole = fields.isMasked()
+                && (file.startsWith("google/protobuf/") || file.startsWith("google/type/"))
                 && !MessageNode.isJson(type)
                 && !MessageNode.isWrapper(type);
         boolean isAny = type.getFullName().equals("google.protobuf.Any")
                 || type.getFullName().equals("confluent.type.Variant");
-        return (isWhole && fields.isMasked()) || (isAny && (fields.isClosed() || fields.covers("")))
+        return isWhole || (isAny && (fields.isClosed() || fields.covers("")))
                 ? NOTHING
-                : message(type, bytes, isSingleValue(type) ? fields.ofOneValue() : fields, depth);
+                : message(type, bytes, fields.isClosed() && isSingleValue(type) ? fields.ofOneValue() : fields, depth);
     }
 
     private byte @Nullable [] scalar(FieldDescriptor field, ByteBuffer encoded, PathTree fields) throws IOException {

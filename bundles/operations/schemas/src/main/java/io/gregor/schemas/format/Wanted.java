@@ -12,6 +12,11 @@ public record Wanted(boolean isAll, Set<String> fields) {
         return !isAll && fields.isEmpty();
     }
 
+    /** The {@link JsonTokens#initials} of the names that it {@link #has}. */
+    long initials() {
+        return isAll ? JsonTokens.ANY_INITIAL : JsonTokens.initials(fields);
+    }
+
     /** A name with dots counts as its first part. */
     boolean has(String field) {
         if (isAll || fields.contains(field)) {
