@@ -1,8 +1,5 @@
 package io.gregor.itest.cluster;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.stream.Collectors;
 import static io.gregor.itest.cluster.Waits.get;
 import static io.gregor.itest.cluster.Waits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,8 +13,11 @@ import io.gregor.itest.security.TestKey;
 import io.gregor.itest.security.TestStores;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.utils.Utils;
@@ -112,7 +112,8 @@ class EarlyElectionIT {
     /** At the listener TEST, the cluster sees that a controller responds. */
     private NodeSpec withTls(NodeSpec spec) {
         NodeSpec secured = spec.with(List.of(
-                "controller.quorum.voters=" + voters.stream().map(id -> id + "@" + tlsAddress(id)).collect(Collectors.joining(",")),
+                "controller.quorum.voters="
+                        + voters.stream().map(id -> id + "@" + tlsAddress(id)).collect(Collectors.joining(",")),
                 "listener.security.protocol.map=CONTROLLER:SSL,PLAINTEXT:PLAINTEXT,REPLICATION:PLAINTEXT,TEST:PLAINTEXT",
                 "ssl.keystore.location="
                         + TestCertificates.server().jks(spec.home().resolve("key.jks")),
@@ -120,7 +121,9 @@ class EarlyElectionIT {
                 "ssl.truststore.location="
                         + TestStores.trustJks(spec.home().resolve("trust.jks"), TestCertificates.authority()),
                 "ssl.truststore.password=" + TestKey.PASSWORD));
-        return !spec.isController() ? secured : secured.with(List.of(
+        return !spec.isController()
+                ? secured
+                : secured.with(List.of(
                         "controller.listener.names=CONTROLLER,TEST",
                         "listeners=CONTROLLER://" + tlsAddress(spec.id()) + ",TEST://127.0.0.1:" + spec.port()));
     }

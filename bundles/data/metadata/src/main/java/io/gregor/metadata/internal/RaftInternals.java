@@ -9,7 +9,7 @@ import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 
 /** Reaches state of Kafka's Raft client that it has no public method for. Immutable. */
-final class RaftInternals {
+public final class RaftInternals {
     private static final VarHandle STATE =
             field(KafkaRaftClient.class, "partitionState", KRaftControlRecordStateMachine.class);
     private static final VarHandle QUORUM = field(KafkaRaftClient.class, "quorum", QuorumState.class);
@@ -32,12 +32,12 @@ final class RaftInternals {
     }
 
     /** Whether the follower rejects pre-votes, because its leader has answered a fetch. Only for the Raft thread. */
-    static boolean hasFetched(FollowerState follower) {
+    public static boolean hasFetched(FollowerState follower) {
         return (boolean) FETCHED.get(follower);
     }
 
     /** Lets the follower grant pre-votes until its leader answers again. Only for the Raft thread. */
-    static void forgetFetch(FollowerState follower) {
+    public static void forgetFetch(FollowerState follower) {
         FETCHED.set(follower, false);
     }
 

@@ -1,5 +1,7 @@
 package io.gregor.metadata.internal;
 
+import io.gregor.metadata.internal.election.EarlyElection;
+import io.gregor.metadata.internal.election.FailedFetches;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

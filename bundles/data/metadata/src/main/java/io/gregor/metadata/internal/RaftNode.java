@@ -8,6 +8,7 @@ import io.gregor.internal.node.Role;
 import io.gregor.internal.resident.metadata.RaftDriver;
 import io.gregor.internal.resident.metadata.RaftState;
 import io.gregor.internal.storage.StorageFaultException;
+import io.gregor.metadata.internal.election.EarlyElection;
 import io.gregor.metadata.internal.mistake.Member;
 import io.gregor.metadata.internal.mistake.OwnVote;
 import io.gregor.metadata.internal.mistake.WrongServers;

@@ -20,7 +20,7 @@ public record BoundAddresses(Map<String, Address> listeners) {
     /** The reply is sealed, so nobody without the secret can lead a relay elsewhere. */
     public static final String OPERATION = "relay.addresses" + Peers.SEALED;
 
-    /** @param host an IP address; empty for all interfaces */
+    /** The host is an IP address, or empty for all interfaces. */
     public record Address(String host, int port) {}
 
     public static CompletableFuture<BoundAddresses> ask(Peers peers, int brokerId) {

@@ -1,6 +1,7 @@
 package io.gregor.schemas.format;
 
 import com.fasterxml.jackson.core.JsonToken;
+import io.gregor.schemas.json.JsonTokens;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

@@ -16,6 +16,8 @@ import com.networknt.schema.dialect.DefaultDialectRegistry;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.serialization.JsonMapperFactory;
 import io.gregor.api.schemas.UndecidedException;
+import io.gregor.schemas.json.JacksonTokens;
+import io.gregor.schemas.json.JsonTokens;
 import io.gregor.schemas.search.SoughtText;
 import java.io.IOException;
 import java.util.Comparator;
@@ -166,8 +168,8 @@ final class JsonSchema implements CompiledSchema {
         try {
             JsonNode quick = wanted.isAll()
                     ? null
-                    : JsonTokens.<@Nullable JsonNode>read(
-                            bytes, PlainJson.Syntax.STANDARD, budget, tokens -> pass(tokens, wanted, budget));
+                    : PlainJson.Syntax.STANDARD.<@Nullable JsonNode>read(
+                            bytes, budget, tokens -> pass(tokens, wanted, budget));
             return quick == null ? judge(bytes, budget) : quick;
         } catch (IOException malformed) {
             throw PlainJson.violation(malformed);
@@ -201,7 +203,7 @@ final class JsonSchema implements CompiledSchema {
     private JsonNode judge(byte[] bytes, Budget budget) throws IOException {
         try (JsonParser parser = RECORDS.createParser(bytes)) {
             JsonNode value = RECORDS.readTree(parser);
-            PlainJson.requireOneValue(value != null, new JacksonTokens(parser));
+            PlainJson.requireOneValue(value != null, new JacksonTokens(parser, RECORDS));
             budget.spend(parser.currentTokenCount());
             Error error = BoundedValidation.run(schema, value, budget);
             if (error != null) {

@@ -10,6 +10,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.networknt.schema.Schema;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
+import io.gregor.schemas.json.JacksonTokens;
+import io.gregor.schemas.json.JsonTokens;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -178,7 +180,7 @@ final class JsonShape {
         JsonNode value = tokens.tree();
         try (JsonParser again = value.traverse()) {
             return kept.replace(name, value) == null
-                    && fits(shape, again.nextToken(), new JacksonTokens(again), budget);
+                    && fits(shape, again.nextToken(), new JacksonTokens(again, JsonSchema.RECORDS), budget);
         }
     }
 

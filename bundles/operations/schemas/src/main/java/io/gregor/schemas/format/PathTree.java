@@ -3,6 +3,7 @@ package io.gregor.schemas.format;
 import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Mask;
+import io.gregor.schemas.json.JsonTokens;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

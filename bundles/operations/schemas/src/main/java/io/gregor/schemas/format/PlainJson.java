@@ -2,6 +2,7 @@ package io.gregor.schemas.format;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonFactoryBuilder;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -11,6 +12,9 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gregor.schemas.json.JacksonTokens;
+import io.gregor.schemas.json.JsonScanner;
+import io.gregor.schemas.json.JsonTokens;
 import io.gregor.schemas.search.SoughtText;
 import java.io.IOException;
 import java.util.regex.Pattern;
@@ -23,12 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @param keepsTypes whether a masked number stays a number even if the shape is unknown
  */
 public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implements CompiledSchema {
-    static final int MAX_TOKENS = 500_000;
+    static final int MAX_TOKENS = JsonScanner.MAX_TOKENS;
 
     private static final String NO_JSON = "syntax: must be JSON";
     private static final String IN_BARE_VALUES = "0123456789+-.eE true false null NaN Infinity INF\t\r\n";
     private static final int PROSE_BYTES = 32;
     private static final Pattern END_OF_REASON = Pattern.compile("\n| for `");
+
+    /** Something that is done with the tokens of a record. It may be begun again, so it changes nothing but its budget. */
+    interface Work<T extends @Nullable Object> {
+        T on(JsonTokens tokens) throws IOException;
+    }
 
     /** How much a parser tolerates. Consumers differ in which of two values of one name they take. */
     public enum Syntax {
@@ -44,6 +53,23 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
 
         Syntax(JsonFactory factory) {
             mapper = new ObjectMapper(factory).enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY);
+        }
+
+        /** Gives the work the scanner's tokens, and after a doubt Jackson's. Throws a {@link Violation} if Jackson cannot read the bytes. */
+        <T extends @Nullable Object> T read(byte[] bytes, Budget budget, Work<T> work) {
+            if (this != UNIQUE && JsonScanner.isTried(bytes)) {
+                long spent = budget.spent();
+                try {
+                    return work.on(new JsonScanner(bytes, mapper));
+                } catch (IOException doubt) {
+                    budget.rewind(spent);
+                }
+            }
+            try (JsonParser parser = mapper.createParser(bytes)) {
+                return work.on(new JacksonTokens(parser, mapper));
+            } catch (IOException malformed) {
+                throw violation(malformed);
+            }
         }
 
         private static JsonFactoryBuilder builder() {
@@ -72,7 +98,7 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
     public JsonNode read(byte[] bytes, Wanted wanted, Budget budget) {
         budget.spend(bytes.length / 16);
         requireNoProse(bytes);
-        return JsonTokens.read(bytes, syntax, budget, tokens -> read(tokens, wanted, budget));
+        return syntax.read(bytes, budget, tokens -> read(tokens, wanted, budget));
     }
 
     JsonNode read(JsonTokens tokens, Wanted wanted, Budget budget) throws IOException {
@@ -99,7 +125,7 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
     @Override
     public byte @Nullable [] mask(byte[] bytes, PathTree fields, Replacer replacer, Budget budget) {
         requireNoProse(bytes);
-        return JsonTokens.read(bytes, syntax, budget, tokens -> mask(tokens, bytes, fields, replacer))
+        return syntax.read(bytes, budget, tokens -> mask(tokens, bytes, fields, replacer))
                 .result();
     }
 

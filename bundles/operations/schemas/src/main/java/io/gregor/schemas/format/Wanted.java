@@ -1,5 +1,6 @@
 package io.gregor.schemas.format;
 
+import io.gregor.schemas.json.JsonTokens;
 import java.util.HashSet;
 import java.util.Set;
 

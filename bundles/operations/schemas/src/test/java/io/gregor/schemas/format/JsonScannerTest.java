@@ -10,6 +10,9 @@ import com.google.common.base.Utf8;
 import io.gregor.api.schemas.FieldPath;
 import io.gregor.api.schemas.FieldPath.Part;
 import io.gregor.api.schemas.Mask;
+import io.gregor.schemas.json.JacksonTokens;
+import io.gregor.schemas.json.JsonScanner;
+import io.gregor.schemas.json.JsonTokens;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,11 +108,8 @@ class JsonScannerTest {
             byte[] whole = random.nextBoolean() ? bytes : Splice.joined(bytes, records.next());
             if (PlainJson.isProse(whole)) {
                 found++;
-                assertThatThrownBy(() -> JsonTokens.read(
-                                whole,
-                                TOLERANT.syntax(),
-                                new Budget(),
-                                tokens -> TOLERANT.read(tokens, Wanted.ALL, new Budget())))
+                assertThatThrownBy(() -> TOLERANT.syntax()
+                                .read(whole, new Budget(), tokens -> TOLERANT.read(tokens, Wanted.ALL, new Budget())))
                         .isInstanceOfSatisfying(Violation.class, refusal -> assertThat(refusal.mayBeSound())
                                 .isFalse());
             }
@@ -132,7 +132,7 @@ class JsonScannerTest {
 
     /** Fails if Jackson reads a token in another way. */
     private static boolean accepts(byte[] bytes) throws IOException {
-        JsonTokens quick = new JsonScanner(bytes);
+        JsonTokens quick = new JsonScanner(bytes, JsonSchema.RECORDS);
         try (JsonParser parser = STANDARD.syntax().mapper.createParser(bytes)) {
             List<List<Object>> seen = new ArrayList<>();
             try {
@@ -141,7 +141,7 @@ class JsonScannerTest {
                 return false;
             }
             List<List<Object>> judged = new ArrayList<>();
-            tokens(new JacksonTokens(parser), judged);
+            tokens(new JacksonTokens(parser, JsonSchema.RECORDS), judged);
             assertThat(seen).as(() -> HexFormat.of().formatHex(bytes)).isEqualTo(judged);
             return true;
         }

@@ -1,8 +1,9 @@
-package io.gregor.schemas.format;
+package io.gregor.schemas.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -31,7 +32,7 @@ final class NameCache {
     private NameCache() {}
 
     /** The range is a text of JSON with its quotes. Throws if Jackson takes it for no name. */
-    static String of(byte[] bytes, int from, int to) throws IOException {
+    static String of(byte[] bytes, int from, int to, ObjectMapper mapper) throws IOException {
         int length = to - from;
         long head = head(bytes, from, length);
         long tail = length > Long.BYTES ? (long) LONGS.get(bytes, to - Long.BYTES) : 0;
@@ -45,7 +46,7 @@ final class NameCache {
             return known.text();
         }
         byte[] quoted = Arrays.copyOfRange(bytes, from, to);
-        Name made = new Name(head, tail, quoted, decoded(quoted));
+        Name made = new Name(head, tail, quoted, decoded(quoted, mapper));
         SLOTS[slot] = made;
         return made.text();
     }
@@ -57,12 +58,12 @@ final class NameCache {
         return length >= Long.BYTES ? eight : eight & ((1L << (length * Byte.SIZE)) - 1);
     }
 
-    private static String decoded(byte[] quoted) throws IOException {
+    private static String decoded(byte[] quoted, ObjectMapper mapper) throws IOException {
         String plain = new String(quoted, 1, quoted.length - 2, UTF_8);
         if (plain.indexOf('\\') < 0) {
             return plain;
         }
-        try (JsonParser parser = PlainJson.Syntax.STANDARD.mapper.createParser(Utils.utf8("{\"" + plain + "\":0}"))) {
+        try (JsonParser parser = mapper.createParser(Utils.utf8("{\"" + plain + "\":0}"))) {
             parser.nextToken();
             return parser.nextFieldName();
         }

@@ -1,6 +1,5 @@
-package io.gregor.schemas.format;
+package io.gregor.schemas.json;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,30 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The tokens of one record in JSON. Masks and checks are written once against this interface, and run on the {@link JsonScanner}
  * first, and on Jackson if that has a doubt. Owned by the calling thread.
  */
-interface JsonTokens {
+public interface JsonTokens {
     long ANY_INITIAL = -1;
-
-    /** Something that is done with the tokens of a record. It may be begun again, so it changes nothing but its budget. */
-    interface Work<T extends @Nullable Object> {
-        T on(JsonTokens tokens) throws IOException;
-    }
-
-    /** Throws a {@link Violation} if Jackson cannot read the bytes. */
-    static <T extends @Nullable Object> T read(byte[] bytes, PlainJson.Syntax syntax, Budget budget, Work<T> work) {
-        if (syntax != PlainJson.Syntax.UNIQUE && JsonScanner.isTried(bytes)) {
-            long spent = budget.spent();
-            try {
-                return work.on(new JsonScanner(bytes));
-            } catch (IOException doubt) {
-                budget.rewind(spent);
-            }
-        }
-        try (JsonParser parser = syntax.mapper.createParser(bytes)) {
-            return work.on(new JacksonTokens(parser));
-        } catch (IOException malformed) {
-            throw PlainJson.violation(malformed);
-        }
-    }
 
     /** Goes to the next token and returns it; {@code NOT_AVAILABLE} at the end. */
     JsonToken next() throws IOException;

@@ -1,13 +1,14 @@
-package io.gregor.schemas.format;
+package io.gregor.schemas.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.util.Objects;
 
 /** The tokens as Jackson reads them. Owned by the calling thread. */
-record JacksonTokens(JsonParser parser) implements JsonTokens {
+public record JacksonTokens(JsonParser parser, ObjectMapper mapper) implements JsonTokens {
     @Override
     public JsonToken next() throws IOException {
         return Objects.requireNonNullElse(parser.nextToken(), JsonToken.NOT_AVAILABLE);
@@ -35,7 +36,7 @@ record JacksonTokens(JsonParser parser) implements JsonTokens {
 
     @Override
     public JsonNode tree() throws IOException {
-        return PlainJson.Syntax.STANDARD.mapper.readTree(parser);
+        return mapper.readTree(parser);
     }
 
     @Override

@@ -1,9 +1,10 @@
-package io.gregor.schemas.format;
+package io.gregor.schemas.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
@@ -21,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * Reads an object or array of strict JSON in valid UTF-8, well within Jackson's limits. It only ever accepts: for all else it throws
  * an {@link IOException} that says nothing, and Jackson judges. {@code JsonScannerTest} compares the two. Owned by the calling thread.
  */
-final class JsonScanner implements JsonTokens {
+public final class JsonScanner implements JsonTokens {
+    /** Jackson must be set to take as many. */
+    public static final int MAX_TOKENS = 500_000;
+
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
@@ -34,6 +38,7 @@ final class JsonScanner implements JsonTokens {
     private static final int DIGITS_OF_A_LONG = 18;
 
     private final byte[] bytes;
+    private final ObjectMapper mapper;
     private JsonToken token = JsonToken.NOT_AVAILABLE;
     private int start;
     private int position;
@@ -52,12 +57,13 @@ final class JsonScanner implements JsonTokens {
         }
     }
 
-    /** The bytes must be {@linkplain #isTried tried}. */
-    JsonScanner(byte[] bytes) {
+    /** The bytes must be {@linkplain #isTried tried}. The mapper decodes escapes, and builds the trees of containers. */
+    public JsonScanner(byte[] bytes, ObjectMapper mapper) {
         this.bytes = bytes;
+        this.mapper = mapper;
     }
 
-    static boolean isTried(byte[] bytes) {
+    public static boolean isTried(byte[] bytes) {
         return bytes.length > 0 && bytes.length <= MAX_BYTES && (bytes[0] == '{' || bytes[0] == '[');
     }
 
@@ -66,7 +72,7 @@ final class JsonScanner implements JsonTokens {
         if (open == 1 && count > 0) {
             return finish();
         }
-        require(++count < PlainJson.MAX_TOKENS);
+        require(++count < MAX_TOKENS);
         byte first = afterSpace();
         boolean isInObject = (open & 1) == 1 && open != 1;
         if (token == JsonToken.FIELD_NAME) {
@@ -126,7 +132,7 @@ final class JsonScanner implements JsonTokens {
         string();
         require(position - start <= MAX_NAME_BYTES);
         if (hasEscape) {
-            var unused = NameCache.of(bytes, start, position);
+            var unused = NameCache.of(bytes, start, position, mapper);
         }
         return JsonToken.FIELD_NAME;
     }
@@ -269,7 +275,7 @@ final class JsonScanner implements JsonTokens {
     @Override
     public String text() throws IOException {
         if (token == JsonToken.FIELD_NAME) {
-            return NameCache.of(bytes, start, position);
+            return NameCache.of(bytes, start, position, mapper);
         }
         if (token == JsonToken.VALUE_STRING && hasEscape) {
             return byJackson(start).textValue();
@@ -314,7 +320,7 @@ final class JsonScanner implements JsonTokens {
     }
 
     private JsonNode byJackson(int from) throws IOException {
-        return PlainJson.Syntax.STANDARD.mapper.readTree(bytes, from, position - from);
+        return mapper.readTree(bytes, from, position - from);
     }
 
     @Override

@@ -1,10 +1,12 @@
-package io.gregor.metadata.internal;
+package io.gregor.metadata.internal.election;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import io.gregor.metadata.internal.ChannelInFront;
+import io.gregor.metadata.internal.QuorumFetches;
 import io.gregor.shared.liveness.Ports;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.raft.FollowerState;
 import org.apache.kafka.raft.NetworkChannel;
@@ -15,10 +17,10 @@ import org.apache.kafka.raft.RaftResponse;
  * Remembers the voters that have not answered Raft's last fetch, for {@link EarlyElection}. A follower whose leader fails asks the
  * other voters too. Shared: any thread.
  */
-final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
+public final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
     private final Set<Integer> failed = ConcurrentHashMap.newKeySet();
 
-    FailedFetches(NetworkChannel channel) {
+    public FailedFetches(NetworkChannel channel) {
         super(channel);
     }
 

@@ -1,5 +1,6 @@
-package io.gregor.metadata.internal;
+package io.gregor.metadata.internal.election;
 
+import io.gregor.metadata.internal.RaftInternals;
 import io.gregor.shared.liveness.Ports;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,10 +14,10 @@ import org.slf4j.LoggerFactory;
  * Starts a following voter's pre-vote before its fetch timeout, if the leader's process is gone. Raft's voting rules stay as they
  * are, so a voter that still hears from the leader rejects it. Owned by the Raft thread.
  *
- * <p>A failed fetch proves nothing, because {@link LeaderCheck} and a live update cause one too. So the voter probes the leader's
+ * <p>A failed fetch proves nothing, because {@code LeaderCheck} and a live update cause one too. So the voter probes the leader's
  * port. If that refuses, the voter grants the others' pre-votes from then on. It waits for its turn, probes again, and asks for votes.
  */
-final class EarlyElection {
+public final class EarlyElection {
     /** Lets the other voters notice too. It is also the shortest time between two suspicions. */
     static final long FIRST_TURN_MS = 100;
 
@@ -34,7 +35,7 @@ final class EarlyElection {
     private long nextSuspicionMs;
 
     /** What this node sees of a leader. No method blocks. */
-    interface Leaders {
+    public interface Leaders {
         /** Whether the last fetch from this leader got no response. */
         boolean hasFetchFailed(int leaderId);
 
@@ -47,14 +48,14 @@ final class EarlyElection {
     /** An early pre-vote, and when the fetch timeout would have started one. */
     private record Attempt(FollowerState follower, long regularMs) {}
 
-    EarlyElection(int nodeId, Supplier<Set<Integer>> voters, Leaders leaders) {
+    public EarlyElection(int nodeId, Supplier<Set<Integer>> voters, Leaders leaders) {
         this.voters = voters;
         this.nodeId = nodeId;
         this.leaders = leaders;
     }
 
     /** Takes the next step. Call it after each poll of a following voter, with the time of Raft's clock. */
-    void advance(FollowerState follower, long nowMs) {
+    public void advance(FollowerState follower, long nowMs) {
         keepRegularTimeout(follower, nowMs);
         Suspicion last = suspicion;
         suspicion = last != null && last.follower() == follower ? pursue(last, nowMs) : suspect(follower, nowMs);
