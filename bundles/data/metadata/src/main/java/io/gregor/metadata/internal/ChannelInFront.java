@@ -4,10 +4,10 @@ import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.raft.NetworkChannel;
 
 /** A channel that looks at Raft's requests and responses on their way through another one. Immutable. */
-public abstract class ChannelInFront implements NetworkChannel {
-    protected final NetworkChannel channel;
+abstract class ChannelInFront implements NetworkChannel {
+    final NetworkChannel channel;
 
-    protected ChannelInFront(NetworkChannel channel) {
+    ChannelInFront(NetworkChannel channel) {
         this.channel = channel;
     }
 

@@ -18,7 +18,7 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
  * Builds fetches of at most one batch of the metadata log. They have no replica id, so a leader answers at once and
  * does not count them as progress of this node. Immutable.
  */
-public record QuorumFetches(NetworkChannel channel, String clusterId) {
+record QuorumFetches(NetworkChannel channel, String clusterId) {
     static final OffsetAndEpoch START = new OffsetAndEpoch(0, 0);
 
     RaftRequest.Outbound to(Node server, int leaderEpoch, OffsetAndEpoch position) {
@@ -34,7 +34,7 @@ public record QuorumFetches(NetworkChannel channel, String clusterId) {
     }
 
     /** The metadata log's part of a response; nothing if the request failed as a whole. */
-    public static Optional<FetchResponseData.PartitionData> partition(RaftResponse.Inbound response) {
+    static Optional<FetchResponseData.PartitionData> partition(RaftResponse.Inbound response) {
         return response.data() instanceof FetchResponseData fetch && fetch.errorCode() == Errors.NONE.code()
                 ? fetch.responses().stream()
                         .flatMap(topic -> topic.partitions().stream())

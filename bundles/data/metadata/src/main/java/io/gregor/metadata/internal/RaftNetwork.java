@@ -1,7 +1,6 @@
 package io.gregor.metadata.internal;
 
-import io.gregor.metadata.internal.election.EarlyElection;
-import io.gregor.metadata.internal.election.FailedFetches;
+import io.gregor.metadata.internal.role.EarlyElection;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,5 +1,6 @@
 package io.gregor.metadata.internal;
 
+import io.gregor.metadata.internal.role.RaftInternals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.utils.Time;

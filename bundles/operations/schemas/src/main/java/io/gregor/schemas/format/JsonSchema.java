@@ -166,11 +166,10 @@ final class JsonSchema implements CompiledSchema {
         }
         budget.spend(bytes.length / 16);
         try {
-            JsonNode quick = wanted.isAll()
-                    ? null
-                    : PlainJson.Syntax.STANDARD.<@Nullable JsonNode>read(
-                            bytes, budget, tokens -> pass(tokens, wanted, budget));
-            return quick == null ? judge(bytes, budget) : quick;
+            Optional<JsonNode> quick = wanted.isAll()
+                    ? Optional.empty()
+                    : PlainJson.Syntax.STANDARD.read(bytes, budget, tokens -> pass(tokens, wanted, budget));
+            return quick.isPresent() ? quick.get() : judge(bytes, budget);
         } catch (IOException malformed) {
             throw PlainJson.violation(malformed);
         }
@@ -191,13 +190,13 @@ final class JsonSchema implements CompiledSchema {
         return Optional.ofNullable(mistake);
     }
 
-    private @Nullable JsonNode pass(JsonTokens tokens, Wanted wanted, Budget budget) throws IOException {
+    private Optional<JsonNode> pass(JsonTokens tokens, Wanted wanted, Budget budget) throws IOException {
         ObjectNode kept = RECORDS.createObjectNode();
         boolean passes = tokens.next() == JsonToken.START_OBJECT
                 && quickCheck.passes(tokens, wanted, kept, budget)
                 && tokens.next() == JsonToken.NOT_AVAILABLE;
         budget.spend(tokens.count());
-        return passes ? kept : null;
+        return passes ? Optional.of(kept) : Optional.empty();
     }
 
     private JsonNode judge(byte[] bytes, Budget budget) throws IOException {

@@ -35,7 +35,7 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
     private static final Pattern END_OF_REASON = Pattern.compile("\n| for `");
 
     /** Something that is done with the tokens of a record. It may be begun again, so it changes nothing but its budget. */
-    interface Work<T extends @Nullable Object> {
+    interface Work<T> {
         T on(JsonTokens tokens) throws IOException;
     }
 
@@ -56,7 +56,7 @@ public record PlainJson(Syntax syntax, Shape shape, boolean keepsTypes) implemen
         }
 
         /** Gives the work the scanner's tokens, and after a doubt Jackson's. Throws a {@link Violation} if Jackson cannot read the bytes. */
-        <T extends @Nullable Object> T read(byte[] bytes, Budget budget, Work<T> work) {
+        <T> T read(byte[] bytes, Budget budget, Work<T> work) {
             if (this != UNIQUE && JsonScanner.isTried(bytes)) {
                 long spent = budget.spent();
                 try {

@@ -29,6 +29,8 @@ public final class JsonScanner implements JsonTokens {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long HIGH_BITS = 0x8080808080808080L;
+
+    @SuppressWarnings("StaticAssignmentOfThrowable") // it has no stack, and nobody changes it
     private static final IOException DOUBT = new Doubt();
 
     private static final int MAX_BYTES = 16 * 1024 * 1024;

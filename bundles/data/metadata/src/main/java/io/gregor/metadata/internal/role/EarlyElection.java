@@ -1,6 +1,5 @@
-package io.gregor.metadata.internal.election;
+package io.gregor.metadata.internal.role;
 
-import io.gregor.metadata.internal.RaftInternals;
 import io.gregor.shared.liveness.Ports;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,6 @@
-package io.gregor.metadata.internal.election;
+package io.gregor.metadata.internal;
 
-import io.gregor.metadata.internal.ChannelInFront;
-import io.gregor.metadata.internal.QuorumFetches;
+import io.gregor.metadata.internal.role.EarlyElection;
 import io.gregor.shared.liveness.Ports;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -17,10 +16,10 @@ import org.apache.kafka.raft.RaftResponse;
  * Remembers the voters that have not answered Raft's last fetch, for {@link EarlyElection}. A follower whose leader fails asks the
  * other voters too. Shared: any thread.
  */
-public final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
+final class FailedFetches extends ChannelInFront implements EarlyElection.Leaders {
     private final Set<Integer> failed = ConcurrentHashMap.newKeySet();
 
-    public FailedFetches(NetworkChannel channel) {
+    FailedFetches(NetworkChannel channel) {
         super(channel);
     }
 

@@ -1,4 +1,4 @@
-package io.gregor.metadata.internal;
+package io.gregor.metadata.internal.role;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -21,23 +21,23 @@ public final class RaftInternals {
      * The last voter set in the local log, committed or not; empty before the client is initialized. The client's methods
      * only find a voter whose id is known, and its listeners get no record while there is no leader. Any thread.
      */
-    static VoterSet voters(KafkaRaftClient<?> client) {
+    public static VoterSet voters(KafkaRaftClient<?> client) {
         var state = (KRaftControlRecordStateMachine) STATE.getVolatile(client);
         return state == null ? VoterSet.empty() : state.lastVoterSet();
     }
 
     /** The role of an initialized client in the quorum. Only for the thread that polls it. */
-    static QuorumState quorum(KafkaRaftClient<?> client) {
+    public static QuorumState quorum(KafkaRaftClient<?> client) {
         return (QuorumState) QUORUM.getVolatile(client);
     }
 
     /** Whether the follower rejects pre-votes, because its leader has answered a fetch. Only for the Raft thread. */
-    public static boolean hasFetched(FollowerState follower) {
+    static boolean hasFetched(FollowerState follower) {
         return (boolean) FETCHED.get(follower);
     }
 
     /** Lets the follower grant pre-votes until its leader answers again. Only for the Raft thread. */
-    public static void forgetFetch(FollowerState follower) {
+    static void forgetFetch(FollowerState follower) {
         FETCHED.set(follower, false);
     }
 

@@ -1,4 +1,4 @@
-package io.gregor.metadata.internal.election;
+package io.gregor.metadata.internal.role;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
