@@ -206,7 +206,7 @@ public final class RelayChanges implements NodeReconfigurable, RollbackGuard {
         return listeners.isEmpty() || !WITHOUT_RELAY.matcher(release).matches()
                 ? Optional.empty()
                 : Optional.of("that release has no relay, so the clients of listener=" + String.join(",", listeners)
-                        + " would reach the wrong brokers; give each broker an address of its own, and unset "
-                        + GregorConfigs.RELAY_ENABLE_CONFIG);
+                        + " would reach the wrong brokers; give each broker an address of its own, and set "
+                        + GregorConfigs.RELAY_ENABLE_CONFIG + "=false with listener:set");
     }
 }
