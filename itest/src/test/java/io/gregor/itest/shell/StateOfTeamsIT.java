@@ -313,7 +313,7 @@ class StateOfTeamsIT {
                   wait.kept: {settings: {flush.ms: 1}}
                 """;
         write("wait.yaml", file);
-        write("unsafe.yaml", file.replace("flush.ms: 1", "retention.ms: -1"));
+        write("forever.yaml", file.replace("flush.ms: 1", "retention.ms: -1"));
 
         assertThat(here(4, "state:diff wait.yaml --prune"))
                 .containsSubsequence(
@@ -321,7 +321,11 @@ class StateOfTeamsIT {
                         "topic:set wait.isr flush.ms=1 --unset min.insync.replicas",
                         "falls from 2 to 1",
                         "topic:set wait.kept flush.ms=1 --unset retention.ms");
-        assertThat(here(1, "state:apply unsafe.yaml --prune --yes")).contains("inherit the new default");
+        assertThat(here(0, "state:apply forever.yaml --prune --yes"))
+                .containsSubsequence(
+                        "topic:set wait.kept retention.ms=-1",
+                        "config:set log.retention.ms",
+                        "topic:set wait.isr retention.ms=-1 --unset min.insync.replicas");
     }
 
     @Test
