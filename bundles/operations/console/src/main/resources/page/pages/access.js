@@ -50,9 +50,10 @@ const observe = () => commandButton('Observe', {
   words: ['acl:observe'],
 });
 
-const isUncovered = row => ['no', 'denied'].includes(row.covered);
+const isUncovered = row => ['no', 'excluded', 'denied'].includes(row.covered);
 
-const allowUse = row => isUncovered(row) && commandButton('Allow', {
+// An ACL excludes such a use on purpose, so one click must not allow the use from all hosts.
+const allowUse = row => isUncovered(row) && row.covered !== 'excluded' && commandButton('Allow', {
   title: `Allow a use of ${row.principal}`,
   words: ['acl:add', row.principal, row.operation, resourceOf(row)],
 });
@@ -106,7 +107,7 @@ export default function access(view) {
   const quotas = view.command(['quota:list'], 5000);
   const {input, fitting} = filtered(view, textOf);
   const drawUses = table(view, {
-    key: row => `${row.principal} ${row.operation} ${resourceOf(row)}`,
+    key: row => `${row.covered} ${row.principal} ${row.operation} ${resourceOf(row)}`,
     none: 'No use has been noted yet.',
     pageRows: PAGE_ROWS,
     columns: [
@@ -114,6 +115,7 @@ export default function access(view) {
       {title: 'Principal', field: 'principal', wrap: true},
       {title: 'Operation', field: 'operation'},
       {title: 'Resource', field: 'name', wrap: true, cell: resourceOf},
+      {title: 'Host', field: 'host'},
       {title: 'Last used', field: 'lastUsedMs', cell: row => time(row.lastUsedMs)},
       {title: '', cell: allowUse},
     ],

@@ -68,7 +68,7 @@ record FileEdits(Site site, Changes changes) implements Subject {
     }
 
     /** Makes an edit, unless the file would be invalid by itself or the next start unspecified. */
-    private void edit(Node node, String key, Object value) {
+    void edit(Node node, String key, Object value) {
         Layers next = node.layers().writing(Map.of(key, value));
         if (next.equals(node.layers())
                 || Layers.ofFile(next.written()).hasPortTwice()

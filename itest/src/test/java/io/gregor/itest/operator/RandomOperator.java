@@ -75,6 +75,7 @@ final class RandomOperator implements AutoCloseable {
                 new Certificates(site, changes, machines, open),
                 new Pools(site, changes, open),
                 new ClusterValues(site, changes),
+                new EverydayKeys(site, changes, files),
                 rollouts,
                 new Homes(site, subjects, plugins, rollouts),
                 new HiddenEdits(),

@@ -3,12 +3,14 @@ package io.gregor.controller;
 import io.gregor.api.Request;
 import io.gregor.api.RequestHandler;
 import io.gregor.api.ServesApi;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.Configurations;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.request.AsyncResponses;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.NotControllerException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.AlterUserScramCredentialsRequest;
@@ -35,12 +37,11 @@ public final class AlterUserScramCredentialsHandler implements RequestHandler {
         calls.requireCluster(request, AclOperation.ALTER);
         AlterUserScramCredentialsRequest body = request.body(AlterUserScramCredentialsRequest.class);
         if (!body.data().deletions().isEmpty()) {
-            Optional.ofNullable(calls.metadata)
-                    .flatMap(served ->
-                            GregorNodes.againstScramDeletion(served.image().cluster()))
-                    .ifPresent(reason -> {
-                        throw new PolicyViolationException(reason);
-                    });
+            ServedMetadata served = Optional.ofNullable(calls.metadata)
+                    .orElseThrow(() -> new NotControllerException("the controller does not know its nodes yet"));
+            GregorNodes.againstScramDeletion(served.image().cluster()).ifPresent(reason -> {
+                throw new PolicyViolationException(reason);
+            });
         }
         UnaryOperator<AbstractResponse> recorder = calls.recorder(request);
         AsyncResponses.send(

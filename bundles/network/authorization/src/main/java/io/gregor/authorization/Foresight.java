@@ -118,7 +118,7 @@ record Foresight(
         boolean needsAclToday = before.enforces() && !before.keys().superUsers().contains(use.principal());
         if (!after.superUsers().contains(use.principal()) && !(needsAclToday && next.allow(use))) {
             throw new ConfigException("super.users lacks principal=" + Printable.of(use.principal())
-                    + ", with which a node calls from " + use.address() + "; add the principals of all nodes");
+                    + ", with which a node calls from " + use.hostText() + "; add the principals of all nodes");
         }
     }
 
@@ -134,7 +134,10 @@ record Foresight(
         List<String> rights = names.entrySet().stream()
                 .map(right -> right.getKey() + "=" + Printable.firstOf(right.getValue(), MOST_NAMES, ","))
                 .toList();
+        List<String> hosts =
+                ofPrincipal.stream().map(Use::hostText).distinct().sorted().toList();
         return Printable.of(UsedRights.CUT_OFF + "principal="
-                + ofPrincipal.getFirst().principal() + ", which uses " + Printable.firstOf(rights, MOST_RIGHTS, "; "));
+                + ofPrincipal.getFirst().principal() + ", which uses " + Printable.firstOf(rights, MOST_RIGHTS, "; ")
+                + ", from " + Printable.firstOf(hosts, MOST_NAMES, ","));
     }
 }

@@ -5,6 +5,7 @@ import io.gregor.internal.outcome.UsedRights;
 import io.gregor.internal.outcome.UsedRights.Memory;
 import io.gregor.internal.outcome.UsedRights.Use;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -31,6 +32,9 @@ final class RoleUses {
     /** The most resources for one operation of one principal on one type of resource. */
     static final int MOST_OF_ONE = 1_000;
 
+    /** The most hosts that one right keeps apart. */
+    static final int MOST_HOSTS = 32;
+
     /** A use writes its time only this often, so that the handler threads do not contend for the fields. */
     private static final long STEP_MS = 1_000;
 
@@ -42,39 +46,35 @@ final class RoleUses {
     private final Time time;
     private final Runnable onChange;
 
-    /** By the name of the principal, then by {@link #index}, and then by the name of the resource. */
-    private final Map<String, AtomicReferenceArray<Map<String, Entry>>> principals = new ConcurrentHashMap<>();
+    /** By the name of the principal, then by {@link #index}, and then by the name of the resource. A right has an entry for each host. */
+    private final Map<String, AtomicReferenceArray<Map<String, List<Entry>>>> principals = new ConcurrentHashMap<>();
 
     @GuardedBy("this")
-    private int count;
+    private int rightCount;
+
+    /** The entries beside the first of each right. They have a bound of their own, so that changing hosts cannot push a right out. */
+    @GuardedBy("this")
+    private int furtherCount;
 
     private volatile boolean isFull;
     private volatile long sinceMs;
     private volatile long fullMs;
     private volatile long sweptMs;
 
-    /** One use, with the parts that change. It has the principal as text, because a plugin's class for the principal must not be kept. */
+    /** The use of one right from one host. It has the principal as text, because a plugin's class for the principal must not be kept. */
     private static final class Entry {
-
         final Use first;
-        volatile @Nullable InetAddress address;
+        final InetAddress address;
         volatile long lastMs;
 
         Entry(Use first) {
             this.first = first;
+            address = first.host();
             lastMs = first.lastMs();
         }
 
         Use use() {
-            InetAddress last = address;
-            return new Use(
-                    first.principal(),
-                    first.operation(),
-                    first.type(),
-                    first.name(),
-                    last == null ? first.address() : last.getHostAddress(),
-                    first.firstMs(),
-                    lastMs);
+            return first.from(first.address(), lastMs);
         }
     }
 
@@ -97,18 +97,29 @@ final class RoleUses {
         if (nowMs - sweptMs >= SWEEP_MS) {
             sweep(nowMs);
         }
-        AtomicReferenceArray<Map<String, Entry>> rights = principals.get(who.principal.getName());
-        Map<String, Entry> named = rights == null ? null : rights.get(index(operation, type));
-        Entry entry = named == null ? null : named.get(name);
+        AtomicReferenceArray<Map<String, List<Entry>>> rights = principals.get(who.principal.getName());
+        Map<String, List<Entry>> named = rights == null ? null : rights.get(index(operation, type));
+        List<Entry> hosts = named == null ? null : named.get(name);
+        Entry entry = hosts == null ? null : find(hosts, who.clientAddress);
         if (entry != null && nowMs - entry.lastMs >= STEP_MS) {
-            entry.address = who.clientAddress;
             entry.lastMs = nowMs;
-        } else if (entry == null && (isFull || (named != null && named.size() >= MOST_OF_ONE))) {
+        } else if (hosts == null && (isFull || (named != null && named.size() >= MOST_OF_ONE))) {
             fullMs = nowMs;
         } else if (entry == null) {
             String principal = who.principal.getPrincipalType() + ":" + who.principal.getName();
             add(new Use(principal, operation, type, name, who.clientAddress.getHostAddress(), nowMs, nowMs));
         }
+    }
+
+    /** The entry for the further hosts is the last of its list. The loop has an index, because an iterator could allocate. */
+    private static @Nullable Entry find(List<Entry> hosts, InetAddress address) {
+        for (int i = 0; i < hosts.size(); i++) {
+            Entry entry = hosts.get(i);
+            if (entry.address.equals(address) || entry.address.isAnyLocalAddress()) {
+                return entry;
+            }
+        }
+        return null;
     }
 
     private static int index(AclOperation operation, ResourceType type) {
@@ -118,46 +129,59 @@ final class RoleUses {
     private synchronized void add(Use use) {
         String principal = use.principal().substring(use.principal().indexOf(':') + 1);
         int index = index(use.operation(), use.type());
-        Map<String, Entry> named = Optional.ofNullable(principals.get(principal))
+        Map<String, List<Entry>> named = Optional.ofNullable(principals.get(principal))
                 .map(rights -> rights.get(index))
                 .orElseGet(ConcurrentHashMap::new);
-        if (count >= MOST
+        List<Entry> hosts = named.get(use.name());
+        if (hosts != null) {
+            if (find(hosts, use.host()) == null) {
+                boolean hasRoom = hosts.size() < MOST_HOSTS && furtherCount < MOST;
+                Entry entry = new Entry(hasRoom ? use : use.from(Use.FURTHER_HOSTS, use.lastMs()));
+                named.put(
+                        use.name(),
+                        Stream.concat(hosts.stream(), Stream.of(entry)).toList());
+                furtherCount++;
+                onChange.run();
+            }
+        } else if (isFull
                 || named.size() >= MOST_OF_ONE
                 || principal.length() + use.name().length() > MOST_LETTERS) {
             fullMs = time.milliseconds();
-            return;
-        }
-        principals
-                .computeIfAbsent(principal, _ -> new AtomicReferenceArray<>(RIGHTS))
-                .set(index, named);
-        if (named.putIfAbsent(use.name(), new Entry(use)) == null) {
-            count++;
-            isFull = count >= MOST;
+        } else {
+            named.put(use.name(), List.of(new Entry(use)));
+            principals
+                    .computeIfAbsent(principal, _ -> new AtomicReferenceArray<>(RIGHTS))
+                    .set(index, named);
+            isFull = ++rightCount >= MOST;
             onChange.run();
         }
     }
 
     private synchronized void sweep(long nowMs) {
         sweptMs = nowMs;
-        principals.values().removeIf(rights -> {
-            resources(rights)
-                    .forEach(named -> named.values().removeIf(entry -> nowMs - entry.lastMs > UsedRights.KEPT_MS));
-            return resources(rights).allMatch(Map::isEmpty);
+        resources().forEach(named -> {
+            named.replaceAll((_, hosts) -> hosts.stream()
+                    .filter(entry -> nowMs - entry.lastMs <= UsedRights.KEPT_MS)
+                    .toList());
+            named.values().removeIf(List::isEmpty);
         });
-        count = memory().uses().size();
-        isFull = count >= MOST;
+        principals.values().removeIf(rights -> resources(rights).allMatch(Map::isEmpty));
+        rightCount = resources().mapToInt(Map::size).sum();
+        furtherCount = memory().uses().size() - rightCount;
+        isFull = rightCount >= MOST;
     }
 
-    private static Stream<Map<String, Entry>> resources(AtomicReferenceArray<Map<String, Entry>> rights) {
+    private Stream<Map<String, List<Entry>>> resources() {
+        return principals.values().stream().flatMap(RoleUses::resources);
+    }
+
+    private static Stream<Map<String, List<Entry>>> resources(AtomicReferenceArray<Map<String, List<Entry>>> rights) {
         return IntStream.range(0, RIGHTS).mapToObj(rights::get).filter(Objects::nonNull);
     }
 
     /** Adds what an earlier run of the node has remembered. */
     void restore(Memory earlier) {
-        for (Use use : earlier.uses()) {
-            Objects.requireNonNull(use.address());
-            add(use);
-        }
+        earlier.uses().forEach(this::add);
         sinceMs = earlier.sinceMs() == 0 ? sinceMs : earlier.sinceMs();
         fullMs = Math.max(fullMs, earlier.fullMs());
         sweep(time.milliseconds());
@@ -173,9 +197,9 @@ final class RoleUses {
         return new Memory(
                 sinceMs,
                 fullMs,
-                principals.values().stream()
-                        .flatMap(RoleUses::resources)
+                resources()
                         .flatMap(named -> named.values().stream())
+                        .flatMap(List::stream)
                         .map(Entry::use)
                         .toList());
     }

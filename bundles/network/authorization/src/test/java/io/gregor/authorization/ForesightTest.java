@@ -56,7 +56,7 @@ class ForesightTest {
         uses.add(use("User:ann", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders", 0));
         uses.add(use("User:bob", AclOperation.CREATE, ResourceType.TOPIC, "bills", 0));
         allow("User:bob", AclOperation.CREATE, ResourceType.CLUSTER, Resource.CLUSTER_NAME);
-        String loss = "it cuts off principal=User:ann, which uses WRITE on topic=orders";
+        String loss = "it cuts off principal=User:ann, which uses WRITE on topic=orders, from 10.0.0.1";
 
         assertThat(losses(Mode.OBSERVING, NONE, keys(false, "User:node"))).containsExactly(loss);
         assertThat(losses(Mode.ENFORCING, keys(true, "User:node"), keys(false, "User:node")))

@@ -8,6 +8,7 @@ import io.gregor.shared.payload.JsonPayload;
 import io.gregor.testing.FakeRequest;
 import io.gregor.testing.ManualTime;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -69,6 +70,56 @@ class RoleUsesTest {
         time.advanceMs(UsedRights.KEPT_MS + 1);
         write("new");
         assertThat(used.memory().uses()).hasSize(1);
+    }
+
+    private void writeFrom(String address, String topic) {
+        used.note(
+                new RequestContext(
+                        CLIENT.header,
+                        CLIENT.connectionId,
+                        InetAddress.ofLiteral(address),
+                        CLIENT.principal,
+                        CLIENT.listenerName,
+                        CLIENT.securityProtocol,
+                        CLIENT.clientInformation,
+                        false),
+                AclOperation.WRITE,
+                ResourceType.TOPIC,
+                topic);
+    }
+
+    @Test
+    void eachHostOfAUseIsRememberedUntilItsOwnTimeIsOver() {
+        writeFrom("10.0.0.1", "orders");
+        time.advanceMs(UsedRights.KEPT_MS);
+        writeFrom("10.0.0.2", "orders");
+        assertThat(used.memory().uses()).map(UsedRights.Use::address).containsExactly("10.0.0.1", "10.0.0.2");
+
+        time.advanceMs(UsedRights.KEPT_MS);
+        writeFrom("10.0.0.2", "orders");
+        assertThat(used.memory().uses()).map(UsedRights.Use::address).containsExactly("10.0.0.2");
+    }
+
+    @Test
+    void manyHostsShareOneEntryAcrossARestartAndPushNoRightOut() {
+        for (int topic = 0; topic < RoleUses.MOST_OF_ONE - 1; topic++) {
+            for (int host = 0; host < 100; host++) {
+                writeFrom("10.0.0." + host, "topic-" + topic);
+            }
+        }
+        write("nightly");
+        RoleUses restarted = new RoleUses(time, () -> {});
+        restarted.restore(used.memory());
+
+        assertThat(used.memory().uses())
+                .filteredOn(use -> use.name().equals("topic-0"))
+                .hasSize(RoleUses.MOST_HOSTS + 1);
+        assertThat(restarted.memory().uses())
+                .hasSizeLessThan(RoleUses.MOST + 2 * RoleUses.MOST_OF_ONE)
+                .anyMatch(use -> use.name().equals("nightly"))
+                .filteredOn(use -> use.address().equals(UsedRights.Use.FURTHER_HOSTS))
+                .hasSize(RoleUses.MOST_OF_ONE - 1);
+        assertThat(restarted.memory().fullMs()).isZero();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gregor.internal.outcome;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.acl.AclOperation;
@@ -16,9 +17,9 @@ public interface UsedRights {
     long KEPT_MS = TimeUnit.DAYS.toMillis(8);
 
     /**
-     * That a principal was allowed one operation on one resource. Times are in milliseconds since the epoch. Immutable.
+     * That a principal was allowed one operation on one resource from one host. Times are in milliseconds since the epoch. Immutable.
      *
-     * @param address where the last use came from
+     * @param address that of the host, or {@link #FURTHER_HOSTS}
      */
     record Use(
             String principal,
@@ -28,6 +29,24 @@ public interface UsedRights {
             String address,
             long firstMs,
             long lastMs) {
+
+        /** Stands for the hosts that a node had no room for. No client has this address, so only an ACL for all hosts allows such a use. */
+        public static final String FURTHER_HOSTS = "0.0.0.0";
+
+        /** Returns the address without its zone, which may name an interface of another machine. */
+        public InetAddress host() {
+            return InetAddress.ofLiteral(address.split("%", 2)[0]);
+        }
+
+        /** Returns the host for people. */
+        public String hostText() {
+            return address.equals(FURTHER_HOSTS) ? "further hosts" : address;
+        }
+
+        /** Returns the same right with another host and another time of its last use. */
+        public Use from(String newAddress, long newLastMs) {
+            return new Use(principal, operation, type, name, newAddress, firstMs, newLastMs);
+        }
 
         /** Returns the rights of which the principal needs one. A handler accepts CREATE or DELETE on the cluster in place of that right on a topic. */
         public List<Use> alternatives() {

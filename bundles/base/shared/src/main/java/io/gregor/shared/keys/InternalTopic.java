@@ -47,7 +47,7 @@ public enum InternalTopic {
         return Stream.of(values()).filter(one -> one.topic.equals(name)).findFirst();
     }
 
-    /** Returns the internal topic whose creation uses this key, among the keys that can change live. */
+    /** Returns the internal topic whose replication factor, segment size or least ISR this key gives. */
     public static Optional<InternalTopic> createdWith(String key) {
         return Stream.of(values())
                 .filter(one -> key.equals(one.factorKey) || key.equals(one.segmentKey) || key.equals(one.minIsrKey))
@@ -64,7 +64,7 @@ public enum InternalTopic {
         return segmentKey;
     }
 
-    /** Returns the line for a new value of one of the topic's keys, which comes after the topic was created. */
+    /** Returns the warning that a new value of this key leaves the existing topic unchanged, with the command that changes the topic. */
     public String comesTooLate(String key) {
         String command = key.equals(factorKey)
                 ? "topic:replicas " + topic + " N"

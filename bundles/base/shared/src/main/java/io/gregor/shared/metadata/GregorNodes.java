@@ -59,19 +59,21 @@ public final class GregorNodes {
 
     /** Whether all registered brokers and controllers, running or not, have the mark. */
     public static boolean areAllGregor(ClusterImage cluster) {
-        return otherBrokers(cluster).isEmpty()
-                && cluster.controllers().values().stream().allMatch(GregorNodes::isGregor);
+        return others(cluster).isEmpty();
     }
 
     /** Returns why no SCRAM user may be deleted now; empty if all nodes run Gregor. */
     public static Optional<String> againstScramDeletion(ClusterImage cluster) {
+        return Optional.of(others(cluster))
+                .filter(nodes -> !nodes.isEmpty())
+                .map(nodes -> "nodes=" + nodes + " run Kafka, which can lose all SCRAM users when it replays a"
+                        + " deletion; give this user a random password instead");
+    }
+
+    private static List<Integer> others(ClusterImage cluster) {
         Map<Integer, Map<String, VersionRange>> features = features(cluster);
         features.values().removeIf(own -> own.containsKey(FEATURE));
-        return features.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        "nodes=" + features.keySet() + " run Kafka, which can lose all SCRAM users when it replays a"
-                                + " deletion; give this user a random password instead");
+        return List.copyOf(features.keySet());
     }
 
     /** The ids of the nodes, running or not, that have last registered with a release that cannot run beside this one. */

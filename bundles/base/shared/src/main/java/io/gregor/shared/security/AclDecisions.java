@@ -2,7 +2,6 @@ package io.gregor.shared.security;
 
 import io.gregor.internal.dispatch.AuthorizerKeys;
 import io.gregor.internal.outcome.UsedRights.Use;
-import java.net.InetAddress;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -57,7 +56,7 @@ public final class AclDecisions {
         RequestContext who = new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), "foresight", 0),
                 "foresight",
-                InetAddress.ofLiteral(use.address().split("%", 2)[0]),
+                use.host(),
                 SecurityUtils.parseKafkaPrincipal(use.principal()),
                 new ListenerName("foresight"),
                 SecurityProtocol.PLAINTEXT,

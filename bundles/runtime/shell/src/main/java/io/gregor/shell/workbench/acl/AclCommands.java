@@ -101,7 +101,7 @@ public final class AclCommands implements CommandSet {
     private Map<AclBinding, Long> lastUses(Set<AclBinding> acls) {
         AclIndex index = new AclIndex(acls);
         Map<AclBinding, Long> usedMs = new HashMap<>();
-        for (UsedRights.Use use : reports.usedRights()) {
+        for (UsedRights.Use use : acls.isEmpty() ? List.<UsedRights.Use>of() : reports.usedRights()) {
             index.applyingTo(use)
                     .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW)
                     .forEach(acl -> usedMs.merge(acl, use.lastMs(), Math::max));

@@ -5,7 +5,6 @@ import io.gregor.internal.dispatch.Enforcement;
 import io.gregor.internal.outcome.UsedRights;
 import io.gregor.internal.outcome.UsedRights.Use;
 import io.gregor.shared.peer.Answers;
-import io.gregor.shared.security.AclDecisions;
 import io.gregor.shell.internal.access.AccessReports.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
@@ -33,10 +33,14 @@ record Observations(
         Predicate<Use> isVisible,
         long nowMs) {
 
+    private static final Comparator<Use> BY_TIME = Comparator.comparingLong(Use::lastMs);
+
     /** Why a right is allowed or not, the most urgent case first. */
     enum Cover {
         /** The client has used the right, and no ACL allows that. */
         NONE("no"),
+        /** The client has used the right, which an ACL denies, or allows only from other hosts. */
+        EXCLUDED("excluded"),
         /** An authorizer has denied an attempt, and still would. */
         DENIED("denied"),
         ACL("yes"),
@@ -58,36 +62,40 @@ record Observations(
     /** The last use of one right on any node. Immutable. */
     record Right(Use use, Cover cover) {}
 
-    /** Returns each right once, and first the rights that no ACL allows. */
+    /** Returns each right once, and first the rights that no ACL allows. A right whose hosts differ in their cover comes once for each cover. */
     List<Right> rights() {
         Set<String> nodes = nodes();
-        AuthorizerKeys keys = keys();
-        // An open resource counts as uncovered, so that the proposal also leads away from
-        // allow.everyone.if.no.acl.found.
-        AclDecisions decisions = new AclDecisions(acls, new AuthorizerKeys("", List.of(), false));
-        Map<List<Object>, Right> all = new HashMap<>();
+        List<String> superUsers = keys().superUsers();
+        AclCover cover = new AclCover(acls);
+        Map<List<Object>, Long> deniedMs = new HashMap<>();
+        Map<List<Object>, Use> byHost = new HashMap<>();
         for (Report node : answers.values().values()) {
-            Stream.concat(
-                            node.uses().stream().map(use -> new Right(use, Cover.NONE)),
-                            node.denials().stream().map(use -> new Right(use, Cover.DENIED)))
-                    .filter(right -> isVisible.test(right.use()))
-                    .forEach(right -> all.merge(key(right.use()), right, Observations::later));
+            node.denials().forEach(use -> deniedMs.merge(key(use, ""), use.lastMs(), Math::max));
+            Stream.concat(node.uses().stream(), node.denials().stream())
+                    .filter(isVisible)
+                    .forEach(use -> byHost.merge(key(use, use.address()), use, BinaryOperator.maxBy(BY_TIME)));
         }
-        return all.values().stream()
-                .flatMap(right -> {
-                    Use use = right.use();
-                    if (nodes.contains(use.principal()) || keys.superUsers().contains(use.principal())) {
-                        return Stream.of(
-                                new Right(use, nodes.contains(use.principal()) ? Cover.NODE : Cover.SUPER_USER));
-                    }
-                    if (decisions.allow(use)) {
-                        return Stream.of(new Right(use, Cover.ACL));
-                    }
-                    // A node has acted under this principal before it got its present login.
-                    return use.operation() == AclOperation.CLUSTER_ACTION && right.cover() == Cover.NONE
-                            ? Stream.empty()
-                            : Stream.of(right);
-                })
+        Map<List<Object>, Right> byCover = new HashMap<>();
+        for (Use use : byHost.values()) {
+            Cover found = nodes.contains(use.principal())
+                    ? Cover.NODE
+                    : superUsers.contains(use.principal()) ? Cover.SUPER_USER : cover.of(use);
+            boolean isUncovered = found == Cover.NONE || found == Cover.EXCLUDED;
+            // A right that somebody has taken away on purpose must not be proposed again, so a later denial wins over
+            // an
+            // earlier use from any host.
+            if (isUncovered && deniedMs.getOrDefault(key(use, ""), 0L) >= use.lastMs()) {
+                found = Cover.DENIED;
+            } else if (isUncovered && use.operation() == AclOperation.CLUSTER_ACTION) {
+                // A node has acted under this principal before it got its present login.
+                continue;
+            }
+            byCover.merge(
+                    key(use, found),
+                    new Right(use, found),
+                    BinaryOperator.maxBy(Comparator.comparing(Right::use, BY_TIME)));
+        }
+        return byCover.values().stream()
                 .sorted(Comparator.comparing(Right::cover)
                         .thenComparing(right -> right.use().principal())
                         .thenComparing(right -> right.use().type())
@@ -96,13 +104,8 @@ record Observations(
                 .toList();
     }
 
-    private static List<Object> key(Use use) {
-        return List.of(use.principal(), use.operation(), use.type(), use.name());
-    }
-
-    /** A right that somebody has taken away on purpose must not be proposed again, so a later denial wins over an earlier use. */
-    private static Right later(Right one, Right other) {
-        return other.use().lastMs() > one.use().lastMs() ? other : one;
+    private static List<Object> key(Use use, Object detail) {
+        return List.of(use.principal(), use.operation(), use.type(), use.name(), detail);
     }
 
     /** Returns the principals with which the nodes call each other. */

@@ -37,6 +37,8 @@ final class Proposal {
     private static final Pattern OF_STREAMS =
             Pattern.compile(".+-(?:changelog|repartition|subscription-(?:registration|response)(?:-\\d+)?-topic)");
 
+    private static final Set<Cover> UNCOVERED = EnumSet.of(Cover.NONE, Cover.EXCLUDED, Cover.DENIED);
+
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             EnumSet.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
 
@@ -80,7 +82,7 @@ final class Proposal {
     NavigableMap<Target, Set<AclOperation>> acls() {
         NavigableMap<Target, Set<AclOperation>> all = new TreeMap<>(Target.ORDER);
         for (Right right : rights) {
-            if (right.cover() == Cover.NONE || right.cover() == Cover.DENIED) {
+            if (UNCOVERED.contains(right.cover())) {
                 Use use = right.use();
                 String withheld = withheld(right);
                 Optional<String> prefix = prefix(use).filter(one -> withheld.isEmpty() && isHarmless(use, one));
@@ -113,6 +115,9 @@ final class Proposal {
         Use use = right.use();
         if (right.cover() == Cover.DENIED) {
             return "an authorizer has denied this";
+        }
+        if (right.cover() == Cover.EXCLUDED) {
+            return "an ACL denies this, or allows it only from other hosts than " + use.hostText();
         }
         if (use.principal().equals(KafkaPrincipal.ANONYMOUS.toString())) {
             return "it would allow this to everyone without a login";

@@ -85,7 +85,9 @@ public final class SecuringCommands implements CommandSet {
             help = "lists which principal has used which right on any node, and first the uses that no ACL allows",
             arguments = Table.FILTERS,
             example = "acl:uses covered=no",
-            details = "`denied` marks an attempt that an authorizer has refused. " + PAGE,
+            details =
+                    "`denied` marks an attempt that an authorizer has refused. `excluded` marks a use that an ACL denies, or allows only from other hosts. "
+                            + PAGE,
             readOnly = true,
             console = Need.DESCRIBE)
     @JsonNames("covered principal operation resource name host lastUsedMs")
@@ -100,7 +102,7 @@ public final class SecuringCommands implements CommandSet {
                         right.use().operation(),
                         right.use().type(),
                         right.use().name(),
-                        right.use().address(),
+                        right.use().hostText(),
                         Cell.time(right.use().lastMs())));
         return table.matching(call.from(0)).withNotes(seen.gaps());
     }
