@@ -50,10 +50,10 @@ const observe = () => commandButton('Observe', {
   words: ['acl:observe'],
 });
 
-const isUncovered = row => ['no', 'excluded', 'denied'].includes(row.covered);
+const isUncovered = row => ['no', 'excluded', 'lost', 'denied'].includes(row.covered);
 
-// An ACL excludes such a use on purpose, so one click must not allow the use from all hosts.
-const allowUse = row => isUncovered(row) && row.covered !== 'excluded' && commandButton('Allow', {
+// One click must neither undo what an ACL excludes on purpose, nor allow all the resources that a * stands for.
+const allowUse = row => isUncovered(row) && row.covered !== 'excluded' && !row.name.endsWith('*') && commandButton('Allow', {
   title: `Allow a use of ${row.principal}`,
   words: ['acl:add', row.principal, row.operation, resourceOf(row)],
 });

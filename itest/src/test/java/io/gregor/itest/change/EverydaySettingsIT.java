@@ -210,6 +210,8 @@ class EverydaySettingsIT {
                         "must be <= group.max.session.timeout.ms",
                         "default.replication.factor=65537 --cluster",
                         "must be <= 32767",
+                        "num.partitions=20000 --cluster",
+                        "must be <= 10000",
                         "offsets.topic.segment.bytes=1000 --cluster",
                         "must be >= 1048576",
                         "delete.topic.enable=false",
@@ -219,6 +221,14 @@ class EverydaySettingsIT {
                 .forEach((values, reason) -> assertThat(
                                 cluster.shell(1, "config:set " + values).output())
                         .contains(reason));
+    }
+
+    @Test
+    void aFactorAboveTheBrokersWarnsAndAShorterRetentionOfOffsetsAsks() {
+        assertThat(run("config:set default.replication.factor=4 --cluster --dry-run"))
+                .contains("needs more brokers than the cluster has (brokers=3)");
+        assertThat(run("config:set offsets.retention.minutes=60 --cluster --dry-run"))
+                .contains("falls from 10080 to 60", "[needs confirmation]");
     }
 
     @Test
@@ -240,5 +250,9 @@ class EverydaySettingsIT {
 
         run("user:remove alice");
         assertThat(run("user:list")).doesNotContain("alice");
+        assertThat(List.of("'*'", "jörg"))
+                .allSatisfy(
+                        name -> assertThat(cluster.shell(1, "user:add " + name).output())
+                                .contains("must be a name"));
     }
 }

@@ -135,6 +135,7 @@ public final class GroupCoordination {
         subscription.start(left.map(GroupCoordinatorState::image), this::registerServices);
         this.checks = new EarlyOffsetChecks(
                 live::offsetsRetentionMs,
+                live::offsetsRetentionCheckIntervalMs,
                 () -> budget.warning(HeapShare.GROUPS).isPresent(),
                 new OffsetExpiry(running.coordinator(), live)::run);
         checks.start(timer);

@@ -27,10 +27,14 @@ import org.jspecify.annotations.Nullable;
  * rolling restart and {@code acl:enforce} all ask through the dry run of a reload, so they name the same clients. Immutable.
  *
  * @param authorizer the authorizer in force, which has the ACLs; null on an open node
- * @param uses those of all roles of this node
+ * @param memories those of all roles of this node
  */
 record Foresight(
-        Enforcement before, @Nullable Authorizer authorizer, AuthorizerKeys after, List<Use> uses, long nowMs) {
+        Enforcement before,
+        @Nullable Authorizer authorizer,
+        AuthorizerKeys after,
+        List<UsedRights.Memory> memories,
+        long nowMs) {
 
     private static final int MOST_PRINCIPALS = 20;
     private static final int MOST_RIGHTS = 4;
@@ -88,9 +92,11 @@ record Foresight(
         List<AclBinding> acls = acls();
         AclDecisions now = new AclDecisions(acls, before.keys());
         AclDecisions next = new AclDecisions(acls, after);
+        List<Use> uses =
+                memories.stream().flatMap(memory -> memory.uses().stream()).toList();
         uses.stream().filter(use -> use.isOfNode(nowMs)).forEach(use -> requireRightsOfNode(use, next));
         Map<String, List<Use>> denied = uses.stream()
-                .filter(use -> use.operation() != AclOperation.CLUSTER_ACTION)
+                .filter(use -> use.operation() != AclOperation.CLUSTER_ACTION && !use.listsAll())
                 .filter(use -> !next.allow(use) && (!before.enforces() || now.allow(use)))
                 .collect(Collectors.groupingBy(Use::principal, TreeMap::new, Collectors.toList()));
         List<String> lines = new ArrayList<>(denied.values().stream()
@@ -100,6 +106,10 @@ record Foresight(
         if (denied.size() > MOST_PRINCIPALS) {
             lines.add(UsedRights.CUT_OFF + "principals=" + (denied.size() - MOST_PRINCIPALS)
                     + " more; acl:propose lists them");
+        }
+        if (!before.enforces() && memories.stream().anyMatch(memory -> memory.lacksUses(nowMs))) {
+            lines.add(UsedRights.CUT_OFF + "each client that no ACL allows, and the node had no room for all uses;"
+                    + " check the ACLs of your clients yourself");
         }
         return lines;
     }

@@ -9,7 +9,7 @@ import io.gregor.internal.dispatch.AuthorizerKeys;
 import io.gregor.internal.dispatch.NamedAuthorizer;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.keys.GregorConfigs;
-import io.gregor.shared.security.EnforcedHome;
+import io.gregor.shared.security.EnforcingMark;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ public final class LiveAuthorizerSettings implements NodeReconfigurable {
             beginObserving();
         }
         if (AuthorizerKeys.of(authorizers.config()).namesAuthorizer()) {
-            EnforcedHome.mark(authorizers.config());
+            EnforcingMark.mark(authorizers.config());
         }
     }
 
@@ -93,9 +93,7 @@ public final class LiveAuthorizerSettings implements NodeReconfigurable {
                 node.enforcement(),
                 node.current().authorizer(),
                 AuthorizerKeys.of(after),
-                node.uses().stream()
-                        .flatMap(role -> role.memory().uses().stream())
-                        .toList(),
+                node.uses().stream().map(RoleUses::memory).toList(),
                 Time.SYSTEM.milliseconds());
         List<String> losses = change.isReplay() ? List.of() : foresight.losses();
         PreparedChange instance = Optional.ofNullable(named)
@@ -107,7 +105,7 @@ public final class LiveAuthorizerSettings implements NodeReconfigurable {
             public CompletableFuture<String> commit() {
                 switchTo(after, configure, () -> {
                     var _ = instance.commit();
-                    EnforcedHome.mark(after);
+                    EnforcingMark.mark(after);
                 });
                 return CompletableFuture.completedFuture("");
             }

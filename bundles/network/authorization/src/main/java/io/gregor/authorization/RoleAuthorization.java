@@ -4,6 +4,7 @@ import io.gregor.authorization.internal.choice.ActiveAuthorizer;
 import io.gregor.internal.dispatch.Authorization;
 import io.gregor.internal.dispatch.Enforcement;
 import io.gregor.internal.dispatch.NodeAuthorizers.Denials;
+import io.gregor.internal.outcome.UsedRights;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -84,6 +85,13 @@ final class RoleAuthorization implements Authorization {
             current.denied(context, operation, type, name);
         }
         return isAllowed;
+    }
+
+    @Override
+    public void noteListing(RequestContext context, ResourceType type) {
+        if (!isOpen()) {
+            rights.allowed().note(context, AclOperation.DESCRIBE, type, UsedRights.Use.MORE);
+        }
     }
 
     @Override

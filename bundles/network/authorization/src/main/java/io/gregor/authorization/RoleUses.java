@@ -5,6 +5,7 @@ import io.gregor.internal.outcome.UsedRights;
 import io.gregor.internal.outcome.UsedRights.Memory;
 import io.gregor.internal.outcome.UsedRights.Use;
 import java.net.InetAddress;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,7 +30,7 @@ final class RoleUses {
 
     static final int MOST = 20_000;
 
-    /** The most resources for one operation of one principal on one type of resource. */
+    /** The most resources for one operation of one principal on one type of resource. Any more share one use, with their common prefix. */
     static final int MOST_OF_ONE = 1_000;
 
     /** The most hosts that one right keeps apart. */
@@ -40,6 +41,10 @@ final class RoleUses {
 
     private static final long SWEEP_MS = TimeUnit.HOURS.toMillis(1);
     private static final int MOST_LETTERS = 500;
+
+    /** The key of the use that the further resources share. */
+    private static final String FURTHER_NAMES = "\0";
+
     private static final int TYPES = ResourceType.values().length;
     private static final int RIGHTS = TYPES * AclOperation.values().length;
 
@@ -67,14 +72,33 @@ final class RoleUses {
         final InetAddress address;
         volatile long lastMs;
 
-        Entry(Use first) {
+        /** What the names of the further resources begin with; null in the entry of one resource. */
+        volatile @Nullable String prefix;
+
+        Entry(Use first, boolean isOfFurtherNames) {
             this.first = first;
+            prefix = isOfFurtherNames ? first.name().replaceFirst("\\*\\z", "") : null;
             address = first.host();
             lastMs = first.lastMs();
         }
 
         Use use() {
-            return first.from(first.address(), lastMs);
+            String name = prefix == null ? first.name() : prefix + Use.MORE;
+            return new Use(
+                    first.principal(), first.operation(), first.type(), name, first.address(), first.firstMs(), lastMs);
+        }
+
+        boolean covers(String name) {
+            String shared = prefix;
+            return shared == null || name.startsWith(shared);
+        }
+
+        /** Shortens the prefix until the prefix covers this use too. */
+        void widen(Use use) {
+            for (String shared = prefix; shared != null && !use.name().startsWith(shared); shared = prefix) {
+                prefix = shared.substring(0, shared.length() - 1);
+            }
+            lastMs = Math.max(lastMs, use.lastMs());
         }
     }
 
@@ -99,16 +123,22 @@ final class RoleUses {
         }
         AtomicReferenceArray<Map<String, List<Entry>>> rights = principals.get(who.principal.getName());
         Map<String, List<Entry>> named = rights == null ? null : rights.get(index(operation, type));
-        List<Entry> hosts = named == null ? null : named.get(name);
+        List<Entry> hosts = named == null ? null : named.get(keyIn(named, name));
         Entry entry = hosts == null ? null : find(hosts, who.clientAddress);
-        if (entry != null && nowMs - entry.lastMs >= STEP_MS) {
-            entry.lastMs = nowMs;
-        } else if (hosts == null && (isFull || (named != null && named.size() >= MOST_OF_ONE))) {
+        if (entry != null && entry.covers(name)) {
+            if (nowMs - entry.lastMs >= STEP_MS) {
+                entry.lastMs = nowMs;
+            }
+        } else if (hosts == null && isFull) {
             fullMs = nowMs;
-        } else if (entry == null) {
+        } else {
             String principal = who.principal.getPrincipalType() + ":" + who.principal.getName();
             add(new Use(principal, operation, type, name, who.clientAddress.getHostAddress(), nowMs, nowMs));
         }
+    }
+
+    private static String keyIn(Map<String, List<Entry>> named, String name) {
+        return named.size() < MOST_OF_ONE || named.containsKey(name) || name.equals(Use.MORE) ? name : FURTHER_NAMES;
     }
 
     /** The entry for the further hosts is the last of its list. The loop has an index, because an iterator could allocate. */
@@ -132,29 +162,29 @@ final class RoleUses {
         Map<String, List<Entry>> named = Optional.ofNullable(principals.get(principal))
                 .map(rights -> rights.get(index))
                 .orElseGet(ConcurrentHashMap::new);
-        List<Entry> hosts = named.get(use.name());
-        if (hosts != null) {
-            if (find(hosts, use.host()) == null) {
-                boolean hasRoom = hosts.size() < MOST_HOSTS && furtherCount < MOST;
-                Entry entry = new Entry(hasRoom ? use : use.from(Use.FURTHER_HOSTS, use.lastMs()));
-                named.put(
-                        use.name(),
-                        Stream.concat(hosts.stream(), Stream.of(entry)).toList());
-                furtherCount++;
-                onChange.run();
-            }
-        } else if (isFull
-                || named.size() >= MOST_OF_ONE
-                || principal.length() + use.name().length() > MOST_LETTERS) {
+        String key = keyIn(named, use.name());
+        boolean isOfFurtherNames = key.equals(FURTHER_NAMES);
+        List<Entry> hosts = named.getOrDefault(key, List.of());
+        Entry known = find(hosts, use.host());
+        if (principal.length() + use.name().length() > MOST_LETTERS || (hosts.isEmpty() && isFull)) {
             fullMs = time.milliseconds();
-        } else {
-            named.put(use.name(), List.of(new Entry(use)));
+            return;
+        }
+        if (known != null) {
+            known.widen(use);
+        } else if (hosts.isEmpty()) {
+            named.put(key, List.of(new Entry(use, isOfFurtherNames)));
             principals
                     .computeIfAbsent(principal, _ -> new AtomicReferenceArray<>(RIGHTS))
                     .set(index, named);
             isFull = ++rightCount >= MOST;
-            onChange.run();
+        } else {
+            boolean hasRoom = hosts.size() < MOST_HOSTS && furtherCount < MOST;
+            Entry entry = new Entry(hasRoom ? use : use.fromFurtherHosts(), isOfFurtherNames);
+            named.put(key, Stream.concat(hosts.stream(), Stream.of(entry)).toList());
+            furtherCount++;
         }
+        onChange.run();
     }
 
     private synchronized void sweep(long nowMs) {
@@ -181,7 +211,10 @@ final class RoleUses {
 
     /** Adds what an earlier run of the node has remembered. */
     void restore(Memory earlier) {
-        earlier.uses().forEach(this::add);
+        // The further names come last, so that they take the place of no single name.
+        earlier.uses().stream()
+                .sorted(Comparator.comparing(use -> use.name().endsWith(Use.MORE)))
+                .forEach(this::add);
         sinceMs = earlier.sinceMs() == 0 ? sinceMs : earlier.sinceMs();
         fullMs = Math.max(fullMs, earlier.fullMs());
         sweep(time.milliseconds());

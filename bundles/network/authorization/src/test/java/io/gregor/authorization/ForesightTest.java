@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.internal.dispatch.AuthorizerKeys;
 import io.gregor.internal.dispatch.Enforcement;
 import io.gregor.internal.dispatch.Enforcement.Mode;
+import io.gregor.internal.outcome.UsedRights.Memory;
 import io.gregor.internal.outcome.UsedRights.Use;
 import io.gregor.shared.security.AclDecisions;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ class ForesightTest {
     private final List<Use> uses = new ArrayList<>(List.of(
             use("User:node", AclOperation.CLUSTER_ACTION, ResourceType.CLUSTER, Resource.CLUSTER_NAME, NOW_MS)));
 
+    private long fullMs;
+
     private static Use use(String principal, AclOperation operation, ResourceType type, String name, long lastMs) {
         return new Use(principal, operation, type, name, "10.0.0.1", 0, lastMs);
     }
@@ -46,7 +49,11 @@ class ForesightTest {
 
     private List<String> losses(Mode mode, AuthorizerKeys before, AuthorizerKeys after) {
         return new Foresight(
-                        new Enforcement(mode, before), new AclDecisions(acls, before).authorizer(), after, uses, NOW_MS)
+                        new Enforcement(mode, before),
+                        new AclDecisions(acls, before).authorizer(),
+                        after,
+                        List.of(new Memory(1, fullMs, uses)),
+                        NOW_MS)
                 .losses();
     }
 
@@ -64,6 +71,27 @@ class ForesightTest {
         assertThat(losses(Mode.ENFORCING, keys(false, "User:node", "User:old"), keys(false, "User:node")))
                 .as("it is denied already")
                 .isEmpty();
+    }
+
+    @Test
+    void theFurtherNamesNeedAPrefixAFullMemoryIsALossAndAListingIsNone() {
+        uses.add(use("User:ann", AclOperation.DESCRIBE, ResourceType.TOPIC, "*", 0));
+        uses.add(use("User:*", AclOperation.DESCRIBE, ResourceType.TOPIC, "orders", 0));
+        uses.add(use("User:big", AclOperation.WRITE, ResourceType.TOPIC, "shop-1*", 0));
+        assertThat(losses(Mode.OBSERVING, NONE, keys(false, "User:node")))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("principal=User:*"),
+                        line -> assertThat(line).contains("WRITE on topic=shop-1*"));
+
+        acls.add(new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "shop-", PatternType.PREFIXED),
+                new AccessControlEntry("User:big", "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
+        fullMs = NOW_MS;
+        assertThat(losses(Mode.OBSERVING, NONE, keys(false, "User:node")))
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("no room for all uses");
     }
 
     @Test

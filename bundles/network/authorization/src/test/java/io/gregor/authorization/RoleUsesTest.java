@@ -58,18 +58,35 @@ class RoleUsesTest {
     }
 
     @Test
-    void aFloodPushesNobodyOutIsNotedAndIsForgottenInTime() {
+    void aFloodPushesNobodyOutLeavesItsPrefixAndIsForgottenInTime() {
         write("nightly");
         IntStream.range(0, 100_000).forEach(i -> write("flood-" + i));
 
-        assertThat(used.memory().uses())
-                .hasSize(RoleUses.MOST_OF_ONE)
-                .anyMatch(use -> use.name().equals("nightly"));
-        assertThat(used.memory().fullMs()).isEqualTo(time.milliseconds());
+        RoleUses restarted = new RoleUses(time, () -> {});
+        restarted.restore(used.memory());
+        assertThat(restarted.memory().uses())
+                .containsExactlyInAnyOrderElementsOf(used.memory().uses())
+                .hasSize(RoleUses.MOST_OF_ONE + 1)
+                .map(UsedRights.Use::name)
+                .contains("nightly", "flood-*");
+        assertThat(used.memory().fullMs()).isZero();
 
         time.advanceMs(UsedRights.KEPT_MS + 1);
         write("new");
         assertThat(used.memory().uses()).hasSize(1);
+    }
+
+    @Test
+    void aFullMemorySaysThatItLacksUses() {
+        for (AclOperation operation : AclOperation.values()) {
+            for (int i = 0; i < RoleUses.MOST_OF_ONE; i++) {
+                used.note(CLIENT, operation, ResourceType.TOPIC, "topic-" + i);
+                used.note(CLIENT, operation, ResourceType.GROUP, "group-" + i);
+            }
+        }
+
+        assertThat(used.memory().uses()).hasSize(RoleUses.MOST);
+        assertThat(used.memory().lacksUses(time.milliseconds())).isTrue();
     }
 
     private void writeFrom(String address, String topic) {

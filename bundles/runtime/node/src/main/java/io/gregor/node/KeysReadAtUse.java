@@ -7,6 +7,7 @@ import io.gregor.internal.change.NodeReconfigurable;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.dispatch.AuthorizerKeys;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.InternalTopic;
 import io.gregor.shared.keys.NodeKey;
 import java.util.Map;
 import java.util.Set;
@@ -55,6 +56,13 @@ public final class KeysReadAtUse implements NodeReconfigurable {
             GroupCoordinatorConfig.OFFSETS_RETENTION_CHECK_INTERVAL_MS_CONFIG,
             100L);
 
+    /** The controller refuses a topic with smaller segments, and the topic's clients would wait for ever. */
+    private static final long LEAST_SEGMENT_BYTES = 1024 * 1024;
+
+    /** The controller creates no topic with larger values. */
+    private static final Map<String, Long> MOST =
+            Map.of(FACTOR, (long) Short.MAX_VALUE, ServerLogConfigs.NUM_PARTITIONS_CONFIG, 10_000L);
+
     private final LiveValues now;
     private final Assignors assignors;
 
@@ -97,13 +105,19 @@ public final class KeysReadAtUse implements NodeReconfigurable {
     /** Checks only the keys that change, so that a file with which the node has started blocks no other change. */
     private static void checkBounds(Set<String> keys, AbstractConfig after) {
         Map<String, ?> values = after.values();
-        LEAST.forEach((key, least) -> {
-            if (keys.contains(key) && values.get(key) instanceof Number value && value.longValue() < least) {
-                throw new ConfigException(key + "=" + value + " must be >= " + least + " on a running node");
+        for (String key : keys) {
+            if (values.get(key) instanceof Number value) {
+                boolean isSegment = InternalTopic.createdWith(key)
+                        .filter(topic -> topic.segmentKey().equals(key))
+                        .isPresent();
+                long least = LEAST.getOrDefault(key, isSegment ? LEAST_SEGMENT_BYTES : Long.MIN_VALUE);
+                if (value.longValue() < least) {
+                    throw new ConfigException(key + "=" + value + " must be >= " + least + " on a running node");
+                }
+                if (value.longValue() > MOST.getOrDefault(key, Long.MAX_VALUE)) {
+                    throw new ConfigException(key + "=" + value + " must be <= " + MOST.get(key));
+                }
             }
-        });
-        if (keys.contains(FACTOR) && after.getInt(FACTOR) > Short.MAX_VALUE) {
-            throw new ConfigException(FACTOR + "=" + after.getInt(FACTOR) + " must be <= " + Short.MAX_VALUE);
         }
         if ((keys.contains(LAG) || keys.contains(WAIT)) && after.getLong(LAG) < 2L * after.getInt(WAIT)) {
             throw new ConfigException(LAG + "=" + after.getLong(LAG) + " must be at least twice " + WAIT + "="

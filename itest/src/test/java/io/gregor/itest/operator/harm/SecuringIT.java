@@ -117,7 +117,11 @@ class SecuringIT {
     private void applyTheProposal() throws IOException {
         String proposal = watched.run("acl:propose");
         assertThat(proposal).contains("super.users=User:ANONYMOUS");
-        assertThat(proposal.lines().filter(line -> line.contains("User:guest")))
+        assertThat(proposal.lines().filter(line -> line.contains("User:guest") && line.contains("lists all")))
+                .as("the listings of topics and transactions")
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("  # "));
+        assertThat(proposal.lines().filter(line -> line.contains("User:guest") && !line.contains("lists all")))
                 .containsExactly(
                         "  - {principal: \"User:guest\", operation: [WRITE], resource: \"topic:guest\"}",
                         "  - {principal: \"User:guest\", operation: [WRITE], resource: \"transactional_id:billing-\","
@@ -172,5 +176,9 @@ class SecuringIT {
         assertThat(inScript(3, "config:reload --yes").status()).isZero();
         assertThat(inScript(3, "acl:test User:guest READ topic:guest").output()).contains("only observes");
         assertThat(watched.cluster.spec(3).home().resolve("enforcing")).doesNotExist();
+        assertThat(watched.cluster
+                        .gregor(3, "check " + directory.resolve("3.properties"))
+                        .output())
+                .doesNotContain("authorizer.class.name is missing");
     }
 }

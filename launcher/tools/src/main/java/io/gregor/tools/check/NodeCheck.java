@@ -10,7 +10,7 @@ import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.NewlyStoredKeys;
 import io.gregor.shared.metadata.GregorNodes;
 import io.gregor.shared.properties.DeployFolder;
-import io.gregor.shared.security.EnforcedHome;
+import io.gregor.shared.security.EnforcingMark;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -92,7 +92,7 @@ public final class NodeCheck {
         }
         rules.read().ifPresent(config -> {
             directories(config, rules.settings());
-            EnforcedHome.obstacle(config).ifPresent(obstacle -> findings.stops(obstacle.fact(), obstacle.wayOut()));
+            EnforcingMark.obstacle(config).ifPresent(obstacle -> findings.stops(obstacle.fact(), obstacle.wayOut()));
             MetadataImage image = metadata(config);
             StoredSettings stored = new StoredSettings(image, rules.settings(), config, findings);
             stored.checkLayout();

@@ -46,6 +46,9 @@ public interface Authorization {
             boolean logAllowed,
             boolean logDenied);
 
+    /** Notes that the principal asks for all resources of a type, or for a pattern, so that a proposal of ACLs can say so. */
+    default void noteListing(RequestContext who, ResourceType type) {}
+
     /** Whether there is any resource of the type for which the principal may do this. */
     boolean isAllowedSomewhere(RequestContext who, AclOperation operation, ResourceType type);
 

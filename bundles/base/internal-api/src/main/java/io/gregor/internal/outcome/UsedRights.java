@@ -19,6 +19,8 @@ public interface UsedRights {
     /**
      * That a principal was allowed one operation on one resource from one host. Times are in milliseconds since the epoch. Immutable.
      *
+     * @param name that of the resource. A name that ends in {@link #MORE} stands for many resources with that prefix, so that only an ACL for
+     *     such a prefix allows the use
      * @param address that of the host, or {@link #FURTHER_HOSTS}
      */
     record Use(
@@ -33,6 +35,14 @@ public interface UsedRights {
         /** Stands for the hosts that a node had no room for. No client has this address, so only an ACL for all hosts allows such a use. */
         public static final String FURTHER_HOSTS = "0.0.0.0";
 
+        /** Ends the name of a use of many resources. */
+        public static final String MORE = "*";
+
+        /** Whether the client has asked for all resources of a type. Without the right it gets no error, but a shorter list. */
+        public boolean listsAll() {
+            return operation == AclOperation.DESCRIBE && name.equals(MORE);
+        }
+
         /** Returns the address without its zone, which may name an interface of another machine. */
         public InetAddress host() {
             return InetAddress.ofLiteral(address.split("%", 2)[0]);
@@ -43,14 +53,17 @@ public interface UsedRights {
             return address.equals(FURTHER_HOSTS) ? "further hosts" : address;
         }
 
-        /** Returns the same right with another host and another time of its last use. */
-        public Use from(String newAddress, long newLastMs) {
-            return new Use(principal, operation, type, name, newAddress, firstMs, newLastMs);
+        /** Returns the same use as one of the {@link #FURTHER_HOSTS}. */
+        public Use fromFurtherHosts() {
+            return new Use(principal, operation, type, name, FURTHER_HOSTS, firstMs, lastMs);
         }
 
-        /** Returns the rights of which the principal needs one. A handler accepts CREATE or DELETE on the cluster in place of that right on a topic. */
+        /** Returns the rights of which the principal needs one. A right on the cluster also lets a client create or delete topics, and list the groups. */
         public List<Use> alternatives() {
-            return type == ResourceType.TOPIC && (operation == AclOperation.CREATE || operation == AclOperation.DELETE)
+            boolean isOfCluster = type == ResourceType.TOPIC
+                    ? operation == AclOperation.CREATE || operation == AclOperation.DELETE
+                    : type == ResourceType.GROUP && listsAll();
+            return isOfCluster
                     ? List.of(
                             this,
                             new Use(
@@ -74,9 +87,14 @@ public interface UsedRights {
      * The uses of the last eight days. The names of the components are stored, and sent to other nodes. Immutable.
      *
      * @param sinceMs when the role began to remember; 0 if the role is open
-     * @param fullMs when the role last had no room for a use; 0 if the role has remembered all uses
+     * @param fullMs when the role last had to drop a use without a trace; 0 if the role has dropped none
      */
-    record Memory(long sinceMs, long fullMs, List<Use> uses) {}
+    record Memory(long sinceMs, long fullMs, List<Use> uses) {
+        /** Whether a use of the last eight days is missing. */
+        public boolean lacksUses(long nowMs) {
+            return fullMs > 0 && nowMs - fullMs < KEPT_MS;
+        }
+    }
 
     /** Returns a snapshot. */
     Memory memory();

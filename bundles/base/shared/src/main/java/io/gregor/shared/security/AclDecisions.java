@@ -22,6 +22,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.internals.SecurityUtils;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
+import org.apache.kafka.security.authorizer.AclEntry;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
@@ -53,6 +54,10 @@ public final class AclDecisions {
 
     /** Whether the request behind a use would be allowed. It logs nothing. */
     public boolean allow(Use use) {
+        if (use.principal().equals(AclEntry.WILDCARD_PRINCIPAL_STRING)) {
+            // Kafka's authorizer throws for a user with the name *.
+            return false;
+        }
         RequestContext who = new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, ApiKeys.METADATA.latestVersion(), "foresight", 0),
                 "foresight",

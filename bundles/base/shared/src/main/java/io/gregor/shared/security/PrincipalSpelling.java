@@ -16,11 +16,12 @@ public final class PrincipalSpelling {
     private static final Pattern SLASHED_SUBJECT = Pattern.compile("(?s)(subject=.*|/\\w+)=.*");
     private static final Pattern BLANK_AT_SEPARATOR = Pattern.compile("[,=] | [,=]");
 
+    /** OpenSSL names attributes that the JDK writes as numbers, and escapes the letters beyond ASCII. */
+    private static final Pattern OF_OPENSSL =
+            Pattern.compile("(?i)(^|,)(emailAddress|serialNumber)=|\\\\[c-f]\\p{XDigit}");
+
     /** The JDK takes quadratic time to parse a subject. */
     private static final int LONGEST_SUBJECT = 4096;
-
-    private static final String PRINT_SUBJECT =
-            "as openssl x509 -noout -subject -nameopt RFC2253 prints it after subject=";
 
     private PrincipalSpelling() {}
 
@@ -40,18 +41,23 @@ public final class PrincipalSpelling {
             return Optional.of(
                     shown + " has a quote, a separator or an invisible character, which counts as part of the name");
         }
-        return name.length() <= LONGEST_SUBJECT && isMisspelledSubject(name)
-                ? Optional.of(shown + " matches no certificate; write the subject " + PRINT_SUBJECT)
-                : Optional.empty();
+        return Optional.of(name)
+                .filter(subject -> subject.length() <= LONGEST_SUBJECT)
+                .flatMap(PrincipalSpelling::rightSpelling)
+                .map(right -> shown + " matches no certificate; write " + right);
     }
 
     /** Ignores the letter case, which mapping rules may change. */
-    private static boolean isMisspelledSubject(String name) {
+    private static Optional<String> rightSpelling(String name) {
         try {
-            return !new X500Principal(name).getName().equalsIgnoreCase(name)
-                    && BLANK_AT_SEPARATOR.matcher(name).find();
+            return Optional.of(new X500Principal(name).getName())
+                    .filter(right -> !right.equalsIgnoreCase(name))
+                    .filter(_ -> BLANK_AT_SEPARATOR.matcher(name).find()
+                            || OF_OPENSSL.matcher(name).find())
+                    .map(right -> USER + right.replaceAll("\\p{Cntrl}", "?"));
         } catch (IllegalArgumentException noDistinguishedName) {
-            return SLASHED_SUBJECT.matcher(name).matches();
+            return Optional.of("the subject as openssl x509 -noout -subject -nameopt RFC2253 prints it after subject=")
+                    .filter(_ -> SLASHED_SUBJECT.matcher(name).matches());
         }
     }
 }

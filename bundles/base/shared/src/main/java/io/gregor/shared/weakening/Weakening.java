@@ -3,6 +3,8 @@ package io.gregor.shared.weakening;
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 import static org.apache.kafka.common.config.TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG;
 import static org.apache.kafka.common.config.internals.BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG;
+import static org.apache.kafka.coordinator.group.GroupCoordinatorConfig.OFFSETS_RETENTION_MINUTES_CONFIG;
+import static org.apache.kafka.coordinator.group.GroupCoordinatorConfig.OFFSETS_RETENTION_MINUTES_DEFAULT;
 import static org.apache.kafka.network.SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG;
 import static org.apache.kafka.server.config.ServerConfigs.DELETE_TOPIC_ENABLE_CONFIG;
 
@@ -30,6 +32,7 @@ public final class Weakening {
     private static final List<String> KEYS = List.of(
             MIN_IN_SYNC_REPLICAS_CONFIG,
             UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,
+            OFFSETS_RETENTION_MINUTES_CONFIG,
             SSL_CLIENT_AUTH_CONFIG,
             LISTENER_SECURITY_PROTOCOL_MAP_CONFIG);
 
@@ -66,12 +69,8 @@ public final class Weakening {
      */
     public static List<String> between(Map<String, String> before, Map<String, String> after) {
         List<String> lifted = new ArrayList<>();
-        String from = before.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1").strip();
-        String to = after.getOrDefault(MIN_IN_SYNC_REPLICAS_CONFIG, "1").strip();
-        if ((from + " " + to).matches("\\d{1,9} \\d{1,9}") && Integer.parseInt(to) < Integer.parseInt(from)) {
-            lifted.add(MIN_IN_SYNC_REPLICAS_CONFIG + " falls from " + from + " to " + to
-                    + ", so fewer replicas confirm a record");
-        }
+        fall(before, after, MIN_IN_SYNC_REPLICAS_CONFIG, 1)
+                .ifPresent(fall -> lifted.add(fall + ", so fewer replicas confirm a record"));
         if (is(after.get(UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG), "true")
                 && !is(before.get(UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG), "true")) {
             lifted.add(UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG + "=true lets a replica lead that lacks records");
@@ -80,8 +79,21 @@ public final class Weakening {
                 && !is(after.get(DELETE_TOPIC_ENABLE_CONFIG), "false")) {
             lifted.add(DELETE_TOPIC_ENABLE_CONFIG + " no longer keeps clients from deleting topics");
         }
+        fall(before, after, OFFSETS_RETENTION_MINUTES_CONFIG, OFFSETS_RETENTION_MINUTES_DEFAULT)
+                .ifPresent(fall ->
+                        lifted.add(fall + ", so the groups that have been empty for longer lose their offsets"));
         lifted.addAll(ofListeners(before, after));
         return lifted;
+    }
+
+    /** A value that is no number is refused by others. */
+    private static Optional<String> fall(
+            Map<String, String> before, Map<String, String> after, String key, int ofDefault) {
+        String from = before.getOrDefault(key, String.valueOf(ofDefault)).strip();
+        String to = after.getOrDefault(key, String.valueOf(ofDefault)).strip();
+        return (from + " " + to).matches("\\d{1,10} \\d{1,10}") && Long.parseLong(to) < Long.parseLong(from)
+                ? Optional.of(key + " falls from " + from + " to " + to)
+                : Optional.empty();
     }
 
     /** As {@link #between}, but only for what the listeners demand of their clients. */

@@ -72,7 +72,8 @@ public final class TopicCreation implements AutoTopicCreation, StreamsTopicCreat
         given.keySet().removeIf(key -> key.endsWith(".assignors"));
         Map<String, String> noProviders = Map.of(AbstractConfig.CONFIG_PROVIDERS_CONFIG, "");
         return new AbstractKafkaConfig(AbstractKafkaConfig.CONFIG_DEF, given, noProviders, false) {
-            // Kafka leaves a topic's size to the controller unless the broker sets that size, which can change live.
+            // Kafka's class sends num.partitions and the replication factor only if they are among the originals, so
+            // those must be live too.
             @Override
             public Map<String, Object> originals() {
                 return config.originals();

@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Expires offsets ahead of the coordinator's own check: when the retention has been lowered, and regularly while room
- * is scarce, so that little is left for that check to hold at once. Owned by the timer thread; any thread closes it.
+ * Expires offsets ahead of the coordinator's own check: when the retention has been lowered, while that check still waits
+ * with a longer interval than the present one, and regularly while room is scarce, so that little is left for that check to hold at once.
+ * Owned by the timer thread; any thread closes it.
  */
 public final class EarlyOffsetChecks implements AutoCloseable {
     private static final Logger LOGGER = LoggerFactory.getLogger(GroupCoordinatorService.class);
@@ -22,18 +23,28 @@ public final class EarlyOffsetChecks implements AutoCloseable {
     private static final int TICKS_WHILE_SCARCE = 6;
 
     private final LongSupplier retentionMs;
+    private final LongSupplier intervalMs;
     private final BooleanSupplier isScarce;
     private final Supplier<CompletableFuture<Void>> expire;
     private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
     private long appliedMs;
     private long ticks;
+
+    /** For how long the coordinator may still wait with an earlier interval. */
+    private long waitMs;
+
     private volatile @Nullable TimerTask next;
     private volatile boolean isClosed;
 
     /** @param expire begins a check, and must not block */
     public EarlyOffsetChecks(
-            LongSupplier retentionMs, BooleanSupplier isScarce, Supplier<CompletableFuture<Void>> expire) {
+            LongSupplier retentionMs,
+            LongSupplier intervalMs,
+            BooleanSupplier isScarce,
+            Supplier<CompletableFuture<Void>> expire) {
         this.retentionMs = retentionMs;
+        this.intervalMs = intervalMs;
+        this.waitMs = intervalMs.getAsLong();
         this.isScarce = isScarce;
         this.expire = expire;
         this.appliedMs = retentionMs.getAsLong();
@@ -59,7 +70,12 @@ public final class EarlyOffsetChecks implements AutoCloseable {
             return;
         }
         long nowMs = retentionMs.getAsLong();
-        boolean isDue = nowMs < appliedMs || (++ticks % TICKS_WHILE_SCARCE == 0 && isScarce.getAsBoolean());
+        long everyMs = intervalMs.getAsLong();
+        waitMs = Math.max(waitMs - TICK_MS, everyMs);
+        ticks++;
+        boolean isDue = nowMs < appliedMs
+                || (waitMs > everyMs && ticks % Math.ceilDiv(everyMs, TICK_MS) == 0)
+                || (ticks % TICKS_WHILE_SCARCE == 0 && isScarce.getAsBoolean());
         appliedMs = nowMs;
         if (isDue) {
             running = expire.get();

@@ -10,12 +10,14 @@ import org.junit.jupiter.api.Test;
 class EarlyOffsetChecksTest {
     private final List<CompletableFuture<Void>> begun = new ArrayList<>();
     private long retentionMs = 1000;
+    private long intervalMs = 60_000;
     private boolean isScarce;
-    private final EarlyOffsetChecks checks = new EarlyOffsetChecks(() -> retentionMs, () -> isScarce, () -> {
-        CompletableFuture<Void> check = new CompletableFuture<>();
-        begun.add(check);
-        return check;
-    });
+    private final EarlyOffsetChecks checks =
+            new EarlyOffsetChecks(() -> retentionMs, () -> intervalMs, () -> isScarce, () -> {
+                CompletableFuture<Void> check = new CompletableFuture<>();
+                begun.add(check);
+                return check;
+            });
 
     @Test
     void aLoweredRetentionIsAppliedOnceAndARaisedOneNeedsNoCheck() {
@@ -41,6 +43,17 @@ class EarlyOffsetChecksTest {
         tick(6);
 
         assertThat(begun).hasSize(2);
+    }
+
+    @Test
+    void aLoweredIntervalHoldsAtOnceUntilTheCoordinatorHasTakenItOver() {
+        intervalMs = 10_000;
+        for (int i = 0; i < 30; i++) {
+            tick(1);
+            begun.forEach(check -> check.complete(null));
+        }
+
+        assertThat(begun).hasSize(4);
     }
 
     private void tick(int times) {

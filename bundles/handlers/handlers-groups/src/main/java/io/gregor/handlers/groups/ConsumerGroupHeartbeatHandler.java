@@ -17,6 +17,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ConsumerGroupHeartbeatRequest;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
@@ -64,6 +65,9 @@ public final class ConsumerGroupHeartbeatHandler implements RequestHandler {
                     data.memberEpoch() == ConsumerGroupHeartbeatRequest.JOIN_GROUP_MEMBER_EPOCH ? joins : null;
             if (watch != null && data.subscribedTopicNames() != null) {
                 watch.joined(data.groupId(), data.subscribedTopicNames());
+            }
+            if (!Utils.isBlank(data.subscribedTopicRegex())) {
+                authorization.noteListing(context, ResourceType.TOPIC);
             }
             AsyncResponses.sendMessage(request, coordinator.consumerGroupHeartbeat(context, data));
         }

@@ -47,6 +47,7 @@ public final class ListGroupsHandler implements RequestHandler {
     @Override
     public void handle(Request request) {
         RequestContext context = request.context();
+        authorization.noteListing(context, ResourceType.GROUP);
         boolean mayDescribeAll = authorization.isAllowed(
                 context, AclOperation.DESCRIBE, ResourceType.CLUSTER, Resource.CLUSTER_NAME, true, false);
         AsyncResponses.send(

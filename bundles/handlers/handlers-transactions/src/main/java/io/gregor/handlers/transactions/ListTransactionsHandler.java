@@ -42,6 +42,7 @@ public final class ListTransactionsHandler implements RequestHandler {
     }
 
     private ListTransactionsResponseData visible(RequestContext context, ListTransactionsResponseData listed) {
+        authorization.noteListing(context, ResourceType.TRANSACTIONAL_ID);
         // The client has not asked for any of these ids, so they are neither its uses nor its denials.
         return listed.setTransactionStates(listed.transactionStates().stream()
                 .filter(state -> authorization.isAllowed(

@@ -61,6 +61,11 @@ public final class AuthorizationForwarder implements Authorization {
     }
 
     @Override
+    public void noteListing(RequestContext who, ResourceType type) {
+        target.noteListing(who, type);
+    }
+
+    @Override
     public boolean isAllowedSomewhere(RequestContext who, AclOperation operation, ResourceType type) {
         return target.isAllowedSomewhere(who, operation, type);
     }

@@ -141,6 +141,7 @@ public final class MetadataResponseBuilder {
         }
         isCacheable = false;
         if (request.isAllTopics()) {
+            authorization.noteListing(context, ResourceType.TOPIC);
             // The client has not asked for the topics that it may not see, so they are no denials.
             Set<String> seen = new LinkedHashSet<>(requested);
             seen.removeIf(name ->

@@ -54,6 +54,9 @@ public final class TopicPages {
             fromCursor.removeIf(name -> name.compareTo(cursor.topicName()) < 0);
             check(cursor, isAll, fromCursor);
         }
+        if (isAll) {
+            authorization.noteListing(context, ResourceType.TOPIC);
+        }
         List<DescribeTopicPartitionsResponseTopic> refused = new ArrayList<>();
         TreeSet<String> described = new TreeSet<>();
         for (String name : fromCursor) {

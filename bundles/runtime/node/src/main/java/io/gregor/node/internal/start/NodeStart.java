@@ -18,7 +18,7 @@ import io.gregor.node.internal.config.InvalidSettingsException;
 import io.gregor.node.internal.config.Settings;
 import io.gregor.node.internal.directory.LogDirectories;
 import io.gregor.node.internal.directory.WaitingNodes;
-import io.gregor.shared.security.EnforcedHome;
+import io.gregor.shared.security.EnforcingMark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -116,7 +116,7 @@ public final class NodeStart implements Runnable, AutoCloseable {
                 settings.file(),
                 settings.overrides(),
                 config.home());
-        EnforcedHome.obstacle(config).ifPresent(obstacle -> {
+        EnforcingMark.obstacle(config).ifPresent(obstacle -> {
             throw new InvalidSettingsException(obstacle.fact() + "; " + obstacle.wayOut());
         });
         explainWith(settings, config);

@@ -78,11 +78,7 @@ public record AclWords(ParsedArguments words) {
     /** The ACLs to add. One that could never match a request is refused. */
     public List<AclBinding> toAdd() {
         String principal = words.word(0);
-        require(
-                principal.matches("[^:\\s]+:.+") && !principal.matches("(user|USER):.*"),
-                "principal=" + principal + " must have its type, as in User:alice; User:* is everyone");
-        requirePlain("principal=" + principal, principal);
-        requirePlain("principal=" + principal, principal.substring(principal.indexOf(':') + 1));
+        checkPrincipal(principal);
         hosts().forEach(host -> require(
                 Hosts.within(host).isPresent(),
                 "host=" + host + " must be an IP address, a range such as 10.0.0.0/8, or *"));
@@ -136,6 +132,25 @@ public record AclWords(ParsedArguments words) {
         return new AclBinding(
                 new ResourcePattern(on.resourceType(), on.name(), on.patternType()),
                 new AccessControlEntry(entry.principal(), entry.host(), entry.operation(), entry.permissionType()));
+    }
+
+    /** Whether {@link #toAdd} accepts this principal and this resource. */
+    public static boolean canName(String principal, ResourceType type, String name) {
+        try {
+            checkPrincipal(principal);
+            checkName(new ResourcePattern(type, name, PatternType.LITERAL));
+            return true;
+        } catch (IllegalArgumentException refused) {
+            return false;
+        }
+    }
+
+    private static void checkPrincipal(String principal) {
+        require(
+                principal.matches("[^:\\s]+:.+") && !principal.matches("(user|USER):.*"),
+                "principal=" + principal + " must have its type, as in User:alice; User:* is everyone");
+        requirePlain("principal=" + principal, principal);
+        requirePlain("principal=" + principal, principal.substring(principal.indexOf(':') + 1));
     }
 
     private static void checkName(ResourcePattern resource) {

@@ -9,6 +9,7 @@ import io.gregor.shell.internal.access.AccessReports.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,8 +42,12 @@ record Observations(
         NONE("no"),
         /** The client has used the right, which an ACL denies, or allows only from other hosts. */
         EXCLUDED("excluded"),
-        /** An authorizer has denied an attempt, and still would. */
+        /** The client has used the right, and an authorizer has denied a later attempt. */
+        LOST("lost"),
+        /** An authorizer has denied each attempt, and still would. */
         DENIED("denied"),
+        /** The client asks for all resources of a type, and gets only those that it may describe. */
+        IN_PART("in part"),
         ACL("yes"),
         SUPER_USER("super user"),
         /** The principal is that of a node, and belongs into {@code super.users}. */
@@ -68,8 +73,10 @@ record Observations(
         List<String> superUsers = keys().superUsers();
         AclCover cover = new AclCover(acls);
         Map<List<Object>, Long> deniedMs = new HashMap<>();
+        Set<List<Object>> worked = new HashSet<>();
         Map<List<Object>, Use> byHost = new HashMap<>();
         for (Report node : answers.values().values()) {
+            node.uses().forEach(use -> worked.add(key(use, "")));
             node.denials().forEach(use -> deniedMs.merge(key(use, ""), use.lastMs(), Math::max));
             Stream.concat(node.uses().stream(), node.denials().stream())
                     .filter(isVisible)
@@ -85,7 +92,9 @@ record Observations(
             // an
             // earlier use from any host.
             if (isUncovered && deniedMs.getOrDefault(key(use, ""), 0L) >= use.lastMs()) {
-                found = Cover.DENIED;
+                found = worked.contains(key(use, "")) ? Cover.LOST : Cover.DENIED;
+            } else if (isUncovered && use.listsAll()) {
+                found = Cover.IN_PART;
             } else if (isUncovered && use.operation() == AclOperation.CLUSTER_ACTION) {
                 // A node has acted under this principal before it got its present login.
                 continue;
@@ -153,7 +162,7 @@ record Observations(
         answers.values().forEach((node, report) -> {
             if (report.enforcement().mode() == Enforcement.Mode.OPEN) {
                 gaps.add("the uses of node=" + node + " are missing, because it does not observe");
-            } else if (report.memories().stream().anyMatch(memory -> nowMs - memory.fullMs() < UsedRights.KEPT_MS)) {
+            } else if (report.memories().stream().anyMatch(memory -> memory.lacksUses(nowMs))) {
                 gaps.add("some uses of node=" + node + " are missing, because its memory was full");
             }
         });

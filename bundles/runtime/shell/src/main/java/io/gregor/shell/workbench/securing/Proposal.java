@@ -1,6 +1,7 @@
 package io.gregor.shell.workbench.securing;
 
 import io.gregor.internal.outcome.UsedRights.Use;
+import io.gregor.shell.workbench.acl.AclWords;
 import io.gregor.shell.workbench.securing.Observations.Cover;
 import io.gregor.shell.workbench.securing.Observations.Right;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
+import org.apache.kafka.security.authorizer.AclEntry;
 
 /**
  * Turns the uses that no ACL allows into the narrowest ACLs that keep their clients working. A generated name becomes a prefix, because the
@@ -28,7 +30,8 @@ final class Proposal {
 
     /** A part of a name that is a UUID, a hash, or a number of four digits or more. A name that begins with such a part has no prefix. */
     private static final Pattern GENERATED = Pattern.compile(
-            "(?<=^|[-_.:])(?:\\d{4,}|(?=[a-f]{0,7}\\d)[\\da-f]{8,}|[\\da-f]{8}-[\\da-f]{4}-[\\da-f]{4})(?![a-zA-Z\\d])");
+            "(?<=^|[-_.:])(?:\\d{4,}|(?=[a-f]{0,7}\\d)[\\da-f]{8,}|[\\da-f]{8}-[\\da-f]{4}-[\\da-f]{4})(?![a-zA-Z\\d])"
+                    + "|[\\da-f]{24,}");
 
     /** The console tools draw a number below 100,000, which may be short. */
     private static final Pattern OF_TOOLS = Pattern.compile("((?:console|perf)(?:-share)?-consumer-)\\d+");
@@ -37,7 +40,7 @@ final class Proposal {
     private static final Pattern OF_STREAMS =
             Pattern.compile(".+-(?:changelog|repartition|subscription-(?:registration|response)(?:-\\d+)?-topic)");
 
-    private static final Set<Cover> UNCOVERED = EnumSet.of(Cover.NONE, Cover.EXCLUDED, Cover.DENIED);
+    private static final Set<Cover> UNCOVERED = EnumSet.range(Cover.NONE, Cover.IN_PART);
 
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             EnumSet.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
@@ -45,27 +48,29 @@ final class Proposal {
     /**
      * A resource, or all resources with a prefix, of one principal. Immutable.
      *
+     * @param review what the reader of the file should check; empty if there is nothing
      * @param withheld why the ACLs are only shown as a comment; empty if they are proposed
      */
-    record Target(String principal, ResourceType type, String name, boolean isPrefix, String withheld) {
+    record Target(String principal, ResourceType type, String name, boolean isPrefix, String review, String withheld) {
 
         static final Comparator<Target> ORDER = Comparator.comparing(Target::principal)
                 .thenComparing(Target::withheld)
                 .thenComparing(Target::type)
                 .thenComparing(Target::name)
-                .thenComparing(Target::isPrefix);
+                .thenComparing(Target::isPrefix)
+                .thenComparing(Target::review);
     }
 
     private final List<Right> rights;
 
-    /** By type and name, the clients that use each resource. A topic that nobody has used has an empty set. */
+    /** By type and name, the clients that use each resource. A resource that nobody has used has an empty set. */
     private final Map<ResourceType, NavigableMap<String, Set<String>>> users = new HashMap<>();
 
     private final Map<List<Object>, Boolean> harmlessPrefixes = new HashMap<>();
 
-    Proposal(List<Right> rights, Collection<String> topics) {
+    Proposal(List<Right> rights, Map<ResourceType, Collection<String>> existing) {
         this.rights = rights;
-        topics.forEach(topic -> named(ResourceType.TOPIC).put(topic, new HashSet<>()));
+        existing.forEach((type, names) -> names.forEach(name -> named(type).put(name, new HashSet<>())));
         rights.stream()
                 .filter(right -> right.cover() == Cover.NONE || right.cover() == Cover.ACL)
                 .map(Right::use)
@@ -92,6 +97,7 @@ final class Proposal {
                                         use.type(),
                                         prefix.orElse(use.name()),
                                         prefix.isPresent(),
+                                        prefix.isPresent() ? "a prefix for generated names" : review(use),
                                         withheld),
                                 _ -> EnumSet.noneOf(AclOperation.class))
                         .add(use.operation());
@@ -110,11 +116,24 @@ final class Proposal {
         }
     }
 
+    private static String review(Use use) {
+        if (use.type() == ResourceType.CLUSTER) {
+            return use.operation() == AclOperation.ALTER ? "it lets the principal grant itself everything" : "";
+        }
+        return GENERATED.matcher(use.name()).find() ? "if the name is generated, the next name will be denied" : "";
+    }
+
     /** Clients choose the names, so a file that is applied unread must grant nothing to a stranger or to everyone. */
     private static String withheld(Right right) {
         Use use = right.use();
         if (right.cover() == Cover.DENIED) {
             return "an authorizer has denied this";
+        }
+        if (right.cover() == Cover.LOST) {
+            return "it has worked earlier, but an authorizer has denied it since; grant it unless that is intended";
+        }
+        if (right.cover() == Cover.IN_PART) {
+            return "the client lists all or uses a pattern, and will see only what it may describe";
         }
         if (right.cover() == Cover.EXCLUDED) {
             return "an ACL denies this, or allows it only from other hosts than " + use.hostText();
@@ -122,10 +141,15 @@ final class Proposal {
         if (use.principal().equals(KafkaPrincipal.ANONYMOUS.toString())) {
             return "it would allow this to everyone without a login";
         }
-        if (use.name().equals("*") || use.principal().equals("User:*")) {
+        if (use.principal().equals(AclEntry.WILDCARD_PRINCIPAL_STRING)) {
             return "an ACL takes * for all";
         }
-        return use.name().isBlank() ? "an ACL cannot name this resource" : "";
+        if (use.name().endsWith(Use.MORE)) {
+            return "it stands for more names than a node remembers; grant a prefix that covers them";
+        }
+        return AclWords.canName(use.principal(), use.type(), use.name())
+                ? ""
+                : "acl:add takes this name for a mistake; use Kafka's tools if it is none";
     }
 
     /** A number in a topic's name is more often a year than generated, so only the topics of Kafka Streams get a prefix. */
@@ -166,8 +190,12 @@ final class Proposal {
                         _ -> named(use.type()).subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
                                 .allMatch(other -> other.getValue().contains(use.principal())
                                         || (other.getValue().isEmpty()
-                                                && OF_STREAMS
-                                                        .matcher(other.getKey())
-                                                        .matches())));
+                                                && isOfEarlierRun(use.type(), other.getKey(), prefix))));
+    }
+
+    private static boolean isOfEarlierRun(ResourceType type, String name, String prefix) {
+        return type == ResourceType.TOPIC
+                ? OF_STREAMS.matcher(name).matches()
+                : generatedFrom(name).equals(Optional.of(prefix));
     }
 }

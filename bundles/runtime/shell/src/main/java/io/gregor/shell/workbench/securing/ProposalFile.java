@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -27,13 +28,12 @@ import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
  * Writes the output of {@code acl:propose}: a state file, whose comments say what its reader must judge. Each name stands in the file as a
  * string of JSON, so that no name that a client has chosen can end its line. Immutable.
  */
-record ProposalFile(Observations seen, MetadataImage image, List<KnownClient> connected) {
+record ProposalFile(Observations seen, ExistingNames existing, MetadataImage image, List<KnownClient> connected) {
 
     private static final int MOST_LISTED = 200;
 
     Details details() {
-        Map<Target, Set<AclOperation>> acls =
-                new Proposal(seen.rights(), image.topics().topicsByName().keySet()).acls();
+        Map<Target, Set<AclOperation>> acls = new Proposal(seen.rights(), existing.names()).acls();
         List<String> notes = notes();
         Details file = new Details();
         notes.forEach(note -> file.print(("# " + note).stripTrailing()));
@@ -46,7 +46,7 @@ record ProposalFile(Observations seen, MetadataImage image, List<KnownClient> co
                     + Json.of(resource(target)) + (target.isPrefix() ? ", prefixed: true}" : "}");
             if (target.withheld().isEmpty()) {
                 proposed.add(entry);
-                file.print("  " + line + (target.isPrefix() ? "  # review: a prefix for generated names" : ""));
+                file.print("  " + line + (target.review().isEmpty() ? "" : "  # review: " + target.review()));
             } else {
                 entry.put("reason", target.withheld());
                 withheld.add(entry);
@@ -74,7 +74,8 @@ record ProposalFile(Observations seen, MetadataImage image, List<KnownClient> co
         List<String> notes = new ArrayList<>(List.of(
                 "The ACLs that the clients lack. Review them, and give this file to state:apply, without --prune.",
                 "The nodes have watched for " + DurationText.text(seen.watchedMs()) + "."));
-        List<String> gaps = seen.gaps();
+        List<String> gaps =
+                Stream.concat(seen.gaps().stream(), existing.gaps().stream()).toList();
         section(notes, "Incomplete:", gaps);
         if (gaps.isEmpty()) {
             notes.add("All nodes have answered, and no memory was full.");

@@ -63,9 +63,10 @@ record ScramUsers(Brokers brokers, ClusterEditor editor, Supplier<Set<String>> n
 
     Details add(Caller caller, String user, String password, boolean isDryRun) {
         List<String> before = mechanismsOf(caller, user);
-        if (user.isBlank() || user.startsWith("User:") || !Printable.of(user).equals(user)) {
+        // Kafka's SCRAM takes only ASCII in a name, and an ACL takes * for everyone.
+        if (user.isBlank() || user.startsWith("User:") || user.equals("*") || !user.matches("\\p{Print}+")) {
             throw new IllegalArgumentException(
-                    "user=" + Printable.of(user) + " must be a printable name without User:, such as alice");
+                    "user=" + Printable.of(user) + " must be a name in printable ASCII without User:, such as alice");
         }
         List<String> losses = before.isEmpty()
                 ? List.of()

@@ -86,7 +86,8 @@ public final class SecuringCommands implements CommandSet {
             arguments = Table.FILTERS,
             example = "acl:uses covered=no",
             details =
-                    "`denied` marks an attempt that an authorizer has refused. `excluded` marks a use that an ACL denies, or allows only from other hosts. "
+                    "`denied` marks an attempt that an authorizer has refused, and `lost` such an attempt that has worked earlier. `excluded` marks a"
+                            + " use that an ACL denies, or allows only from other hosts. `in part` marks a listing that shows only some resources. "
                             + PAGE,
             readOnly = true,
             console = Need.DESCRIBE)
@@ -117,7 +118,8 @@ public final class SecuringCommands implements CommandSet {
     @JsonNames(
             "acls{principal operation resource prefixed} withheld{principal operation resource prefixed reason} notes")
     public Details propose(Invocation call) {
-        return new ProposalFile(observations(call.caller()), brokers.image(), logins.connected()).details();
+        Observations seen = observations(call.caller());
+        return new ProposalFile(seen, brokers.with(ExistingNames::of), brokers.image(), logins.connected()).details();
     }
 
     private Observations observations(Caller caller) {

@@ -7,16 +7,20 @@ import io.gregor.shell.workbench.securing.Observations.Cover;
 import io.gregor.shell.workbench.securing.Observations.Right;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposalTest {
 
     private final List<Right> rights = new ArrayList<>();
     private final List<String> topics = new ArrayList<>();
+
+    private final List<String> groups = new ArrayList<>();
 
     /** A use is a user, an operation, a type and a name, with spaces. */
     private void saw(Cover cover, String... uses) {
@@ -36,7 +40,7 @@ class ProposalTest {
     }
 
     private List<String> proposed() {
-        return new Proposal(rights, topics)
+        return new Proposal(rights, Map.of(ResourceType.TOPIC, topics, ResourceType.GROUP, groups))
                 .acls().entrySet().stream()
                         .map(acl -> (acl.getKey().withheld().isEmpty() ? "" : "# ")
                                 + acl.getKey().principal() + " " + acl.getValue() + " "
@@ -87,6 +91,39 @@ class ProposalTest {
         saw(Cover.NONE, "ann WRITE TRANSACTIONAL_ID job-10001", "bob WRITE TRANSACTIONAL_ID job-10002");
 
         assertThat(proposed()).containsExactly("User:ann [WRITE] job-10001", "User:bob [WRITE] job-10002");
+    }
+
+    @Test
+    void aPrefixCoversTheGroupsOfEarlierRunsButNoOtherGroupThatExists() {
+        saw(Cover.NONE, "ann READ GROUP billing-20270110");
+        groups.add("billing-20270109");
+        assertThat(proposed()).containsExactly("User:ann [READ] billing-…");
+
+        groups.add("billing-monthly");
+        assertThat(proposed()).containsExactly("User:ann [READ] billing-20270110");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ann READ GROUP 0b1f3c52-9d1e-4c57-8a0e-1f2a3b4c5d6e",
+                "ann READ GROUP c0b1f3c529d1e4c578a0e1f2a3b4c5d6e",
+                "ann WRITE TOPIC logs-2027.01.10",
+                "ann ALTER CLUSTER kafka-cluster"
+            })
+    void aGeneratedNameWithoutAPrefixAndTheRightToGrantAreMarked(String use) {
+        saw(Cover.NONE, use);
+
+        assertThat(new Proposal(rights, Map.of()).acls().keySet())
+                .singleElement()
+                .matches(target -> !target.isPrefix() && !target.review().isEmpty());
+    }
+
+    @Test
+    void aNameThatStateApplyWouldRefuseIsOnlyAComment() {
+        saw(Cover.NONE, "ann READ GROUP pad ", "ann DESCRIBE TOPIC no/name", "ann WRITE TOPIC shop-*");
+
+        assertThat(proposed()).hasSize(3).allMatch(acl -> acl.startsWith("# "));
     }
 
     @Test

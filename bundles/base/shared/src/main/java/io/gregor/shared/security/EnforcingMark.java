@@ -9,23 +9,33 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers in the home that the node's file has named an authorizer. Otherwise an old copy of that file and a restart would open the
- * node, and nobody would have confirmed that. Immutable.
+ * Remembers that the node's file has named an authorizer. Otherwise an old copy of that file and a restart would open the
+ * node, and nobody would have confirmed that. The mark is in the home and in the metadata directory, because either may be
+ * new at a start, as in a container. Immutable.
  */
-public final class EnforcedHome {
+public final class EnforcingMark {
 
-    private static final Logger LOGGER = LoggerFactory.getLogger(EnforcedHome.class);
+    private static final Logger LOGGER = LoggerFactory.getLogger(EnforcingMark.class);
     private static final String FILE = "enforcing";
 
-    private EnforcedHome() {}
+    private EnforcingMark() {}
 
     /** Writes the mark if these settings name an authorizer, and otherwise deletes the mark. */
     public static void mark(NodeConfig inEffect) {
-        Path file = inEffect.home().resolve(FILE);
+        files(inEffect).forEach(file -> mark(inEffect, file));
+    }
+
+    private static Stream<Path> files(NodeConfig config) {
+        return Stream.of(config.home(), config.metadataLogDir()).distinct().map(directory -> directory.resolve(FILE));
+    }
+
+    private static void mark(NodeConfig inEffect, Path file) {
         try {
             if (!AuthorizerKeys.of(inEffect).namesAuthorizer()) {
                 Files.deleteIfExists(file);
@@ -35,10 +45,7 @@ public final class EnforcedHome {
                         "While this file exists, the node does not start without an authorizer.\n".getBytes(UTF_8));
             }
         } catch (IOException fault) {
-            LOGGER.warn(
-                    "the home cannot note whether the node has an authorizer: file={} reason={}",
-                    file,
-                    fault.toString());
+            LOGGER.warn("the node cannot note whether it has an authorizer: file={} reason={}", file, fault.toString());
         }
     }
 
@@ -47,12 +54,13 @@ public final class EnforcedHome {
 
     /** Says why the node must not start with these settings. */
     public static Optional<Obstacle> obstacle(NodeConfig atStart) {
-        Path file = atStart.home().resolve(FILE);
-        return AuthorizerKeys.of(atStart).namesAuthorizer() || !Files.exists(file)
+        String marks =
+                files(atStart).filter(Files::exists).map(Path::toString).collect(Collectors.joining(" and file="));
+        return AuthorizerKeys.of(atStart).namesAuthorizer() || marks.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Obstacle(
                         "authorizer.class.name is missing, although this node has enforced ACLs, so it would allow"
                                 + " everything to everyone",
-                        "set the key again, or delete file=" + file + " to open the node"));
+                        "set the key again, or delete file=" + marks + " to open the node"));
     }
 }
