@@ -7,17 +7,20 @@ import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.Waits;
+import io.gregor.itest.replication.SteadyTraffic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -77,19 +80,35 @@ class EverydaySettingsIT {
 
     @Test
     void theDefaultsOfTopicsAndTheLimitsOfClientsHoldAfterARestartUntilTheirUndo() {
-        assertBehaviour(false);
+        try (SteadyTraffic traffic = traffic("steady", 1, 2, 3)) {
+            assertBehaviour(false);
+            String undo = set("auto.create.topics.enable=true num.partitions=4 default.replication.factor=2"
+                    + " delete.topic.enable=false transaction.max.timeout.ms=5000 group.min.session.timeout.ms=20000");
+            assertBehaviour(true);
 
-        String undo = set("auto.create.topics.enable=true num.partitions=4 default.replication.factor=2"
-                + " delete.topic.enable=false transaction.max.timeout.ms=5000 group.min.session.timeout.ms=20000");
-        assertBehaviour(true);
+            restart(2);
+            assertBehaviour(true);
 
-        cluster.stop(2);
+            run(undo);
+            assertBehaviour(false);
+            traffic.assertIntact();
+        }
+    }
+
+    /** Starts a writer and a reader on a new topic with these replicas. */
+    private static SteadyTraffic traffic(String topic, Integer... replicas) {
+        Waits.get(cluster.admin()
+                .createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(replicas)))))
+                .all());
+        TopicPartition partition = new TopicPartition(topic, 0);
+        cluster.topics().awaitIsr(partition, replicas);
+        return new SteadyTraffic(cluster, List.of(partition));
+    }
+
+    private static void restart(int broker) {
+        cluster.stop(broker);
         cluster.stop(Cluster.CONTROLLER);
-        cluster.restart(Cluster.CONTROLLER, 2);
-        assertBehaviour(true);
-
-        run(undo);
-        assertBehaviour(false);
+        cluster.restart(Cluster.CONTROLLER, broker);
     }
 
     private static void assertBehaviour(boolean isChanged) {
@@ -177,28 +196,46 @@ class EverydaySettingsIT {
     }
 
     @Test
-    void aShorterLagTimeTakesAFrozenFollowerOutOfTheIsr() {
-        Waits.get(cluster.admin()
-                .createTopics(List.of(new NewTopic("lagging", Map.of(0, List.of(1, 3)))))
-                .all());
+    void aShorterLagTimeTakesAFrozenFollowerOutOfTheIsrAlsoAfterARestart() {
         TopicPartition partition = new TopicPartition("lagging", 0);
-        cluster.topics().awaitIsr(partition, 1, 3);
-        String undo = set("replica.lag.time.max.ms=2000");
+        try (SteadyTraffic traffic = traffic(partition.topic(), 2, 3)) {
+            String undo = set("replica.lag.time.max.ms=2000");
+            assertLeavesIsrWhileFrozen(partition, 3, 2);
 
-        cluster.pause(3);
+            // The other replica leads after the restart.
+            restart(2);
+            cluster.topics().awaitIsr(partition, 2, 3);
+            Waits.soon().untilAsserted(() -> {
+                var _ = cluster.admin().electLeaders(ElectionType.PREFERRED, Set.of(partition));
+                assertThat(cluster.topics()
+                                .statesAt(1, partition.topic())
+                                .get(partition)
+                                .leader())
+                        .isEqualTo(2);
+            });
+            assertLeavesIsrWhileFrozen(partition, 3, 2);
+
+            run(undo);
+            assertThat(cluster.shell(2, "config:show replica.lag.time.max.ms -o json")
+                            .output())
+                    .contains("\"value\":\"600000\"");
+            traffic.assertIntact();
+        }
+    }
+
+    private static void assertLeavesIsrWhileFrozen(TopicPartition partition, int follower, int leader) {
+        cluster.pause(follower);
         try {
-            run("topic:write lagging behind");
             Waits.soon()
                     .untilAsserted(() -> assertThat(cluster.topics()
-                                    .statesAt(1, "lagging")
+                                    .statesAt(leader, partition.topic())
                                     .get(partition)
                                     .isr())
-                            .containsExactly(1));
+                            .containsExactly(leader));
         } finally {
-            cluster.resume(3);
+            cluster.resume(follower);
         }
-        run(undo);
-        cluster.topics().awaitIsr(partition, 1, 3);
+        cluster.topics().awaitIsr(partition, leader, follower);
     }
 
     @Test

@@ -27,7 +27,7 @@ import org.apache.kafka.common.TopicPartition;
  * A producer with default settings that writes rising numbers to some partitions, and a consumer that checks them.
  * Owned by the test thread; each client has a thread of its own.
  */
-final class SteadyTraffic implements AutoCloseable {
+public final class SteadyTraffic implements AutoCloseable {
     private static final long INTERVAL_MS = 50;
 
     private final Cluster cluster;
@@ -41,7 +41,7 @@ final class SteadyTraffic implements AutoCloseable {
     private volatile boolean isClosed;
 
     /** Starts at the current end of the partitions. */
-    SteadyTraffic(Cluster cluster, List<TopicPartition> partitions) {
+    public SteadyTraffic(Cluster cluster, List<TopicPartition> partitions) {
         this.cluster = cluster;
         this.partitions = partitions;
         KafkaConsumer<String, String> consumer = cluster.clients().consumer("auto.offset.reset=none");
@@ -87,7 +87,7 @@ final class SteadyTraffic implements AutoCloseable {
     }
 
     /** Waits until records that are yet to be sent have been read from each partition. */
-    void awaitProgress() {
+    public void awaitProgress() {
         awaitRead(sent.get() + 5);
     }
 
@@ -100,7 +100,7 @@ final class SteadyTraffic implements AutoCloseable {
     }
 
     /** Stops writing. Asserts that no client saw an error, each record came once and in order, and the replicas agree. */
-    void assertIntact() {
+    public void assertIntact() {
         awaitProgress();
         writer.shutdown();
         soon().until(writer::isTerminated);

@@ -145,7 +145,7 @@ class SecuringIT {
         Finished enforced = inScript(1, "acl:enforce");
         assertThat(enforced.status()).as(enforced.output()).isZero();
         assertThat(enforced.output())
-                .contains("node=1 enforces", "node=3 enforces")
+                .contains("node=1 enforces", "node=3 enforces", "list all or use a pattern")
                 .doesNotContain("node=2");
         assertThat(watched.run("acl:observe")).startsWith("unchanged");
         assertThat(inScript(1, "config:set super.users=User:guest --cluster").output())

@@ -5,6 +5,7 @@ import io.gregor.internal.dispatch.Enforcement;
 import io.gregor.internal.outcome.UsedRights;
 import io.gregor.internal.outcome.UsedRights.Use;
 import io.gregor.shared.peer.Answers;
+import io.gregor.shared.text.Printable;
 import io.gregor.shell.internal.access.AccessReports.Report;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,6 +35,7 @@ record Observations(
         Predicate<Use> isVisible,
         long nowMs) {
 
+    private static final int MOST_NAMED = 5;
     private static final Comparator<Use> BY_TIME = Comparator.comparingLong(Use::lastMs);
 
     /** Why a right is allowed or not, the most urgent case first. */
@@ -92,7 +94,7 @@ record Observations(
             // an
             // earlier use from any host.
             if (isUncovered && deniedMs.getOrDefault(key(use, ""), 0L) >= use.lastMs()) {
-                found = worked.contains(key(use, "")) ? Cover.LOST : Cover.DENIED;
+                found = found == Cover.NONE && worked.contains(key(use, "")) ? Cover.LOST : Cover.DENIED;
             } else if (isUncovered && use.listsAll()) {
                 found = Cover.IN_PART;
             } else if (isUncovered && use.operation() == AclOperation.CLUSTER_ACTION) {
@@ -115,6 +117,23 @@ record Observations(
 
     private static List<Object> key(Use use, Object detail) {
         return List.of(use.principal(), use.operation(), use.type(), use.name(), detail);
+    }
+
+    /** Returns a line about the clients whose listings an authorizer would shorten. They get no error, so they are no loss. */
+    List<String> shorterListings() {
+        if (answers.values().isEmpty()) {
+            return List.of();
+        }
+        List<String> principals = rights().stream()
+                .filter(right -> right.cover() == Cover.IN_PART)
+                .map(right -> right.use().principal())
+                .distinct()
+                .toList();
+        return principals.isEmpty()
+                ? List.of()
+                : List.of(
+                        "principals=" + Printable.firstOf(principals, MOST_NAMED, ";")
+                                + " list all or use a pattern, and see only what they may describe; acl:propose has the details");
     }
 
     /** Returns the principals with which the nodes call each other. */

@@ -4,6 +4,7 @@ import io.gregor.internal.outcome.UsedRights.Use;
 import io.gregor.shell.workbench.acl.AclWords;
 import io.gregor.shell.workbench.securing.Observations.Cover;
 import io.gregor.shell.workbench.securing.Observations.Right;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -17,6 +18,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -66,10 +69,16 @@ final class Proposal {
     /** By type and name, the clients that use each resource. A resource that nobody has used has an empty set. */
     private final Map<ResourceType, NavigableMap<String, Set<String>>> users = new HashMap<>();
 
+    /** By type and name, the ACLs that exist. They tell what an operator has meant for whom, also before its first use. */
+    private final Map<ResourceType, NavigableMap<String, List<AccessControlEntry>>> granted = new HashMap<>();
+
     private final Map<List<Object>, Boolean> harmlessPrefixes = new HashMap<>();
 
-    Proposal(List<Right> rights, Map<ResourceType, Collection<String>> existing) {
+    Proposal(List<Right> rights, Map<ResourceType, Collection<String>> existing, List<AclBinding> acls) {
         this.rights = rights;
+        acls.forEach(acl -> granted.computeIfAbsent(acl.pattern().resourceType(), _ -> new TreeMap<>())
+                .computeIfAbsent(acl.pattern().name(), _ -> new ArrayList<>())
+                .add(acl.entry()));
         existing.forEach((type, names) -> names.forEach(name -> named(type).put(name, new HashSet<>())));
         rights.stream()
                 .filter(right -> right.cover() == Cover.NONE || right.cover() == Cover.ACL)
@@ -126,6 +135,9 @@ final class Proposal {
     /** Clients choose the names, so a file that is applied unread must grant nothing to a stranger or to everyone. */
     private static String withheld(Right right) {
         Use use = right.use();
+        if (use.principal().equals(AclEntry.WILDCARD_PRINCIPAL_STRING)) {
+            return "an ACL takes * for all";
+        }
         if (right.cover() == Cover.DENIED) {
             return "an authorizer has denied this";
         }
@@ -141,11 +153,8 @@ final class Proposal {
         if (use.principal().equals(KafkaPrincipal.ANONYMOUS.toString())) {
             return "it would allow this to everyone without a login";
         }
-        if (use.principal().equals(AclEntry.WILDCARD_PRINCIPAL_STRING)) {
-            return "an ACL takes * for all";
-        }
         if (use.name().endsWith(Use.MORE)) {
-            return "it stands for more names than a node remembers; grant a prefix that covers them";
+            return "a * stands for the names that a node had no room for; grant a prefix that covers them";
         }
         return AclWords.canName(use.principal(), use.type(), use.name())
                 ? ""
@@ -187,10 +196,22 @@ final class Proposal {
         return OF_TOOLS.matcher(use.name()).matches()
                 || harmlessPrefixes.computeIfAbsent(
                         List.of(use.principal(), use.type(), prefix),
-                        _ -> named(use.type()).subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
-                                .allMatch(other -> other.getValue().contains(use.principal())
-                                        || (other.getValue().isEmpty()
-                                                && isOfEarlierRun(use.type(), other.getKey(), prefix))));
+                        _ -> widensNoAcl(use, prefix)
+                                && named(use.type()).subMap(prefix, prefix + Character.MAX_VALUE).entrySet().stream()
+                                        .allMatch(other -> other.getValue().contains(use.principal())
+                                                || (other.getValue().isEmpty()
+                                                        && isOfEarlierRun(use.type(), other.getKey(), prefix))));
+    }
+
+    private boolean widensNoAcl(Use use, String prefix) {
+        return granted
+                .getOrDefault(use.type(), new TreeMap<>())
+                .subMap(prefix, prefix + Character.MAX_VALUE)
+                .values()
+                .stream()
+                .flatMap(List::stream)
+                .allMatch(acl ->
+                        acl.principal().equals(use.principal()) && acl.host().equals(AclEntry.WILDCARD_HOST));
     }
 
     private static boolean isOfEarlierRun(ResourceType type, String name, String prefix) {

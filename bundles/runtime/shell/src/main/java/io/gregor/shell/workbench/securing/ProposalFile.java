@@ -33,7 +33,7 @@ record ProposalFile(Observations seen, ExistingNames existing, MetadataImage ima
     private static final int MOST_LISTED = 200;
 
     Details details() {
-        Map<Target, Set<AclOperation>> acls = new Proposal(seen.rights(), existing.names()).acls();
+        Map<Target, Set<AclOperation>> acls = new Proposal(seen.rights(), existing.names(), seen.acls()).acls();
         List<String> notes = notes();
         Details file = new Details();
         notes.forEach(note -> file.print(("# " + note).stripTrailing()));

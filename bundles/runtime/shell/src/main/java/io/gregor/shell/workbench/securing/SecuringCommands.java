@@ -128,6 +128,10 @@ public final class SecuringCommands implements CommandSet {
                 .allMatch(node -> node.enforcement().mode() == Enforcement.Mode.OPEN)) {
             throw new IllegalArgumentException("no authorizer: no node notes who uses what; acl:observe begins that");
         }
+        return observations(caller, answers);
+    }
+
+    private Observations observations(Caller caller, Answers<AccessReports.Report> answers) {
         return new Observations(
                 answers,
                 brokers.image().acls().acls().values().stream()
@@ -148,6 +152,7 @@ public final class SecuringCommands implements CommandSet {
                             + " previous file and `gregor reload`. " + PAGE)
     @JsonNames("nodes dryRun message")
     public Details enforce(Invocation call) {
-        return new EnforcementSwitch(reloads, call).run(acls::principalsOfNodes);
+        Details result = new EnforcementSwitch(reloads, call).run(acls::principalsOfNodes);
+        return result.withWarnings(observations(call.caller(), reports.ask()).shorterListings());
     }
 }

@@ -60,7 +60,7 @@ class ObservationsTest {
 
         acl(AclPermissionType.ALLOW, "10.0.0.1");
         assertThat(rows()).containsExactly("excluded 10.0.0.2", "yes 10.0.0.1");
-        assertThat(new Proposal(rights(), Map.of()).acls().keySet())
+        assertThat(new Proposal(rights(), Map.of(), acls).acls().keySet())
                 .map(Proposal.Target::withheld)
                 .singleElement()
                 .asString()
@@ -97,10 +97,19 @@ class ObservationsTest {
     }
 
     @Test
+    void aHostThatNeverHadTheRightHasLostNothing() {
+        acl(AclPermissionType.ALLOW, "10.0.0.1");
+        uses.add(write("10.0.0.1", 1));
+        denials.add(write("10.0.0.2", 2));
+
+        assertThat(rows()).containsExactly("denied 10.0.0.2", "yes 10.0.0.1");
+    }
+
+    @Test
     void aListingIsCoveredInPartAndIsNotProposed() {
         uses.add(new Use("User:ann", AclOperation.DESCRIBE, ResourceType.GROUP, Use.MORE, "10.0.0.1", 1, 1));
         assertThat(rows()).containsExactly("in part 10.0.0.1");
-        assertThat(new Proposal(rights(), Map.of()).acls().keySet())
+        assertThat(new Proposal(rights(), Map.of(), acls).acls().keySet())
                 .singleElement()
                 .matches(target -> target.withheld().contains("lists all"));
 

@@ -8,7 +8,12 @@ import io.gregor.shell.workbench.securing.Observations.Right;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +26,7 @@ class ProposalTest {
     private final List<String> topics = new ArrayList<>();
 
     private final List<String> groups = new ArrayList<>();
+    private final List<AclBinding> acls = new ArrayList<>();
 
     /** A use is a user, an operation, a type and a name, with spaces. */
     private void saw(Cover cover, String... uses) {
@@ -40,7 +46,7 @@ class ProposalTest {
     }
 
     private List<String> proposed() {
-        return new Proposal(rights, Map.of(ResourceType.TOPIC, topics, ResourceType.GROUP, groups))
+        return new Proposal(rights, Map.of(ResourceType.TOPIC, topics, ResourceType.GROUP, groups), acls)
                 .acls().entrySet().stream()
                         .map(acl -> (acl.getKey().withheld().isEmpty() ? "" : "# ")
                                 + acl.getKey().principal() + " " + acl.getValue() + " "
@@ -114,9 +120,20 @@ class ProposalTest {
     void aGeneratedNameWithoutAPrefixAndTheRightToGrantAreMarked(String use) {
         saw(Cover.NONE, use);
 
-        assertThat(new Proposal(rights, Map.of()).acls().keySet())
+        assertThat(new Proposal(rights, Map.of(), acls).acls().keySet())
                 .singleElement()
                 .matches(target -> !target.isPrefix() && !target.review().isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"User:ann, 10.0.0.9, job-20270110", "User:bob, *, job-20270110", "User:ann, *, job-…"})
+    void aPrefixCoversNoNameThatAnAclKeepsForAnotherHostOrPrincipal(String principal, String host, String target) {
+        saw(Cover.NONE, "ann READ GROUP job-20270110");
+        acls.add(new AclBinding(
+                new ResourcePattern(ResourceType.GROUP, "job-secret", PatternType.LITERAL),
+                new AccessControlEntry(principal, host, AclOperation.READ, AclPermissionType.ALLOW)));
+
+        assertThat(proposed()).containsExactly("User:ann [READ] " + target);
     }
 
     @Test
