@@ -21,7 +21,7 @@ _gregor() {
   COMPREPLY=()
 
   if ((${#words[@]} == 2)); then
-    for word in start stop status drain reload update console shell watch call format check demo completion version help; do
+    for word in start stop status drain reload update console shell watch call format check recover demo completion version help; do
       [[ $word != "$current"* ]] || COMPREPLY+=("$word")
     done
     return

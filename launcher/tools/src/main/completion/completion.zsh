@@ -22,6 +22,7 @@ _gregor() {
       'call:send a request to an API that a plugin has added'
       'format:format the log directories'
       'check:check a configuration'
+      'recover:rebuild a quorum that has lost most of its controllers'
       'demo:start a cluster on this machine'
       'completion:print a completion script'
       'version:show the version'

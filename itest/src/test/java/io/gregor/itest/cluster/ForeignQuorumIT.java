@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.itest.GregorProcess;
+import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.LongRun;
 import io.gregor.itest.Thorough;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.utils.Utils;
@@ -71,7 +70,18 @@ class ForeignQuorumIT {
                     .isEqualTo(before);
 
             anew.kill();
-            copyMetadata(broker, anew);
+            Finished recovered = GregorProcess.gregor(
+                    anew.home(),
+                    "recover",
+                    GregorProcess.DISTRIBUTION
+                            .resolve("config/controller.properties")
+                            .toString(),
+                    "--home=" + anew.home(),
+                    "--override=listeners=CONTROLLER://127.0.0.1:" + anew.controllerPort(),
+                    "--override=controller.quorum.voters=1@127.0.0.1:" + anew.controllerPort(),
+                    "--from=" + broker.home().resolve(METADATA),
+                    "--yes");
+            assertThat(recovered.status()).as(recovered.output()).isZero();
             anew.launchAgain();
             broker.restart();
             try (Admin admin = nodes.admin()) {
@@ -97,17 +107,6 @@ class ForeignQuorumIT {
             first.launchAgain();
             await().until(() -> first.consoleText().contains(second.controllerPort() + " leads another quorum"));
             assertThat(List.of(first, second)).allMatch(GregorProcess::isAlive);
-        }
-    }
-
-    private static void copyMetadata(GregorProcess from, GregorProcess to) throws IOException {
-        Path target = to.home().resolve(METADATA);
-        Utils.delete(target.toFile());
-        Files.createDirectory(target);
-        try (Stream<Path> files = Files.list(from.home().resolve(METADATA))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, target.resolve(file.getFileName()));
-            }
         }
     }
 }

@@ -231,6 +231,11 @@ public final class RaftMember implements QuorumMember {
     }
 
     @Override
+    public Optional<String> otherQuorum() {
+        return Optional.ofNullable(raft).flatMap(RaftNode::otherQuorum);
+    }
+
+    @Override
     public Optional<String> missingVote() {
         return Optional.ofNullable(raft).flatMap(RaftNode::missingVote);
     }

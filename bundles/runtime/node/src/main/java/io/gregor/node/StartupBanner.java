@@ -2,6 +2,7 @@ package io.gregor.node;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.http.HttpListeners;
+import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
@@ -31,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prints the ready block once, when every role of the node takes requests. Shared: the threads that register and
+ * Prints the ready block once, when every role of the node takes requests, and the node has the metadata of its quorum. Shared: the threads that register and
  * unregister the roles' services.
  */
 @Component(
@@ -55,6 +56,9 @@ public final class StartupBanner {
     @GuardedBy("lock")
     private boolean isPrinted = true;
 
+    /** A broker takes requests only when it has the metadata. A controller takes them earlier, for the election. */
+    private volatile boolean hasMetadata;
+
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable HttpListeners http;
 
@@ -68,6 +72,7 @@ public final class StartupBanner {
             @Reference Map.Entry<Map<String, Object>, NodeConfig> config,
             @Reference NodeIdentity identity) {
         this.config = config.getValue();
+        hasMetadata = this.config.roles().contains(Role.BROKER);
         Object started = config.getKey().get(NodeStart.STARTED_NS);
         startedNs = started instanceof Long ns ? ns : System.nanoTime();
         hasConsole = !"false".equals(context.getProperty("gregor.console"));
@@ -113,6 +118,19 @@ public final class StartupBanner {
         }
     }
 
+    @Reference(
+            target = "(role=controller)",
+            cardinality = ReferenceCardinality.OPTIONAL,
+            policy = ReferencePolicy.DYNAMIC)
+    void bindMetadata(ServedMetadata metadata) {
+        var _ = metadata.await(image -> !image.isEmpty(), Integer.MAX_VALUE).thenRun(() -> {
+            hasMetadata = true;
+            printWhenReady();
+        });
+    }
+
+    void unbindMetadata(ServedMetadata removed) {}
+
     private void printWhenReady() {
         HttpListeners listeners = http;
         List<URI> httpAddresses = listeners == null ? List.of() : listeners.addresses();
@@ -121,6 +139,7 @@ public final class StartupBanner {
         String banner;
         synchronized (lock) {
             if (isPrinted
+                    || !hasMetadata
                     || !ready.containsAll(config.roles())
                     || !bound.keySet().containsAll(config.roles())) {
                 return;

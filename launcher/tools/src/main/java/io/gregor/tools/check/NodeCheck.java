@@ -9,6 +9,7 @@ import io.gregor.node.internal.directory.LogDirectories;
 import io.gregor.shared.keys.GregorConfigs;
 import io.gregor.shared.keys.NewlyStoredKeys;
 import io.gregor.shared.metadata.GregorNodes;
+import io.gregor.shared.metadata.QuorumObstacles;
 import io.gregor.shared.properties.DeployFolder;
 import io.gregor.shared.security.EnforcingMark;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.SaslConfigs;
@@ -23,6 +25,8 @@ import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.metadata.properties.MetaPropertiesEnsemble;
+import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.server.common.serialization.MetadataParseException;
 import org.jspecify.annotations.Nullable;
 
@@ -172,18 +176,33 @@ public final class NodeCheck {
 
     private MetadataImage metadata(NodeConfig config) {
         Path folder = config.metadataLogDir().resolve(Topic.CLUSTER_METADATA_TOPIC_PARTITION.toString());
-        return arguments.isFromKafka ? metadataOfKafka(folder, config) : brokerConfigs(folder);
+        return arguments.isFromKafka ? metadataOfKafka(folder, config) : brokerConfigs(folder, config);
     }
 
-    private MetadataImage brokerConfigs(Path folder) {
+    private MetadataImage brokerConfigs(Path folder, NodeConfig config) {
         try {
-            return Files.notExists(folder) ? MetadataImage.EMPTY : StoredMetadata.brokerConfigs(folder, findings);
+            Optional<StoredMetadata> stored = Files.notExists(folder)
+                    ? Optional.empty()
+                    : Optional.of(StoredMetadata.brokerConfigs(folder, findings));
+            quorum(config, stored.map(StoredMetadata::voters).filter(voters -> !voters.isEmpty()));
+            return stored.map(StoredMetadata::image).orElse(MetadataImage.EMPTY);
         } catch (IOException | RuntimeException unreadable) {
             findings.failed(
                     "the stored listeners in directory=" + folder + ": " + findings.reason(unreadable),
                     "check again, as the node's user");
             return MetadataImage.EMPTY;
         }
+    }
+
+    private void quorum(NodeConfig config, Optional<VoterSet> stored) {
+        QuorumObstacles obstacles = new QuorumObstacles(
+                config,
+                stored.orElseGet(() -> VoterSet.fromInetSocketAddresses(
+                        config.controllerListeners().getFirst(),
+                        QuorumConfig.parseVoterConnections(new QuorumConfig(config.values()).voters()))));
+        obstacles.scram().ifPresent(line -> findings.stops(line, ""));
+        obstacles.missingListener().ifPresent(line -> findings.stops(line, ""));
+        obstacles.otherAddresses().ifPresent(findings::warns);
     }
 
     private MetadataImage metadataOfKafka(Path folder, NodeConfig config) {

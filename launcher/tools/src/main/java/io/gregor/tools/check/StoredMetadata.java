@@ -1,42 +1,32 @@
 package io.gregor.tools.check;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.tools.metadata.MetadataFolder;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.metadata.ConfigRecord;
 import org.apache.kafka.common.metadata.FeatureLevelRecord;
 import org.apache.kafka.common.metadata.MetadataRecordType;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.controller.QuorumFeatures;
 import org.apache.kafka.image.MetadataDelta;
 import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.MetadataProvenance;
-import org.apache.kafka.metadata.MetadataRecordSerde;
 import org.apache.kafka.metadata.VersionRange;
+import org.apache.kafka.raft.VoterSet;
 import org.apache.kafka.server.common.MetadataVersion;
 import org.apache.kafka.server.config.ServerConfigs;
 
-/**
- * The metadata in a node's directory: the latest snapshot and the log after it. The files are only read and not locked,
- * so the node may be running; a batch that it has partly written is left out. Owned by the main thread.
- */
+/** What {@code gregor check} needs of the metadata in a node's directory. The node may be running. Owned by the main thread. */
 final class StoredMetadata {
-    private static final int OFFSET_DIGITS = 20;
     private static final int ATTEMPTS = 3;
 
     private final MetadataDelta delta =
@@ -47,6 +37,7 @@ final class StoredMetadata {
 
     private final boolean isOnlyBrokerConfigs;
     private Optional<Path> torn = Optional.empty();
+    private VoterSet voters = VoterSet.empty();
 
     private StoredMetadata(boolean isOnlyBrokerConfigs) {
         this.isOnlyBrokerConfigs = isOnlyBrokerConfigs;
@@ -57,12 +48,17 @@ final class StoredMetadata {
         return read(folder, false);
     }
 
-    /** Returns an image with only the configs of brokers, so that the heap does not grow with the topics. */
-    static MetadataImage brokerConfigs(Path folder, Findings findings) throws IOException {
+    /** Reads only the voters and the configs of brokers, so that the heap does not grow with the topics. */
+    static StoredMetadata brokerConfigs(Path folder, Findings findings) throws IOException {
         StoredMetadata stored = read(folder, true);
         stored.torn.ifPresent(
                 file -> findings.unchecked("what is stored after a torn or damaged batch in file=" + file, ""));
-        return stored.image();
+        return stored;
+    }
+
+    /** Returns the last voters in the log; none for a static quorum. */
+    VoterSet voters() {
+        return voters;
     }
 
     /** Begins again if the running node deletes a file, or cuts one that is mapped, which causes an InternalError. */
@@ -80,58 +76,21 @@ final class StoredMetadata {
         }
     }
 
-    private void replayFolder(Path folder) throws IOException {
-        List<String> names;
-        try (Stream<Path> files = Files.list(folder)) {
-            names = files.map(file -> String.valueOf(file.getFileName()))
-                    .sorted()
-                    .toList();
+    /** A crash may tear the end of the last segment. A start cuts that off, so it does not fail the check of a start. */
+    private void replayFolder(Path path) throws IOException {
+        MetadataFolder folder = new MetadataFolder(path);
+        folder.readSnapshot(this::replay);
+        Optional<MetadataFolder.Tear> tear = folder.readLog(this::replay);
+        if (tear.isPresent() && !isOnlyBrokerConfigs) {
+            throw tear.get().cause();
         }
-        Optional<String> snapshot = names.stream()
-                .filter(name -> name.matches("\\d{20}-\\d+\\.checkpoint"))
-                .reduce((earlier, later) -> later);
-        long nextOffset = 0;
-        if (snapshot.isPresent()) {
-            replay(folder.resolve(snapshot.get()), 0);
-            nextOffset = offset(snapshot.get());
-        }
-        List<String> segments =
-                names.stream().filter(name -> name.matches("\\d{20}\\.log")).toList();
-        for (int i = 0; i < segments.size(); i++) {
-            Path file = folder.resolve(segments.get(i));
-            if (i == segments.size() - 1) {
-                replayLast(file, nextOffset);
-            } else if (offset(segments.get(i + 1)) > nextOffset) {
-                replay(file, nextOffset);
-            }
-        }
+        torn = tear.map(MetadataFolder.Tear::file);
+        voters = folder.voters();
     }
 
-    private static long offset(String fileName) {
-        return Long.parseLong(fileName.substring(0, OFFSET_DIGITS));
-    }
-
-    /** A crash may tear the end of the last segment. A start cuts that off, so it does not fail the check of one. */
-    private void replayLast(Path file, long fromOffset) throws IOException {
-        try {
-            replay(file, fromOffset);
-        } catch (CorruptRecordException damaged) {
-            if (!isOnlyBrokerConfigs) {
-                throw damaged;
-            }
-            torn = Optional.of(file);
-        }
-    }
-
-    private void replay(Path file, long fromOffset) throws IOException {
-        try (FileChannel channel = FileChannel.open(file)) {
-            ByteBuffer content = channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size());
-            for (RecordBatch batch : MemoryRecords.readableRecords(content).batches()) {
-                if (!batch.isControlBatch() && batch.baseOffset() >= fromOffset) {
-                    batch.ensureValid();
-                    batch.forEach(this::replay);
-                }
-            }
+    private void replay(RecordBatch batch) {
+        if (!batch.isControlBatch()) {
+            batch.forEach(this::replay);
         }
     }
 
@@ -139,9 +98,7 @@ final class StoredMetadata {
         if (isOnlyBrokerConfigs && type(stored) != MetadataRecordType.CONFIG_RECORD.id()) {
             return;
         }
-        ApiMessage message = MetadataRecordSerde.INSTANCE
-                .read(new ByteBufferAccessor(stored.value()), stored.valueSize())
-                .message();
+        ApiMessage message = MetadataFolder.message(stored);
         if (isOnlyBrokerConfigs && ((ConfigRecord) message).resourceType() != ConfigResource.Type.BROKER.id()) {
             return;
         }

@@ -53,6 +53,18 @@ class CheckOfClusterTest {
         assertThat(check(settings).under("Warnings")).singleElement().asString().contains(warning);
     }
 
+    @Test
+    void scramBetweenSeveralControllersStopsTheCheck() throws IOException {
+        String scram = "listener.security.protocol.map=PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT"
+                + " sasl.mechanism.controller.protocol=SCRAM-SHA-512 sasl.enabled.mechanisms=SCRAM-SHA-512";
+        String line = "cannot work between controllers";
+
+        assertThat(check(scram).text()).doesNotContain(line);
+        CheckedNode.Report several = check(scram + " Q.voters=1@127.0.0.1:9093,2@127.0.0.2:9093");
+        assertThat(several.text().replaceAll("\\s+", " ")).contains(line);
+        assertThat(several.status()).isOne();
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -16,6 +16,8 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.requests.ApiError;
+import org.apache.kafka.metadata.BrokerRegistration;
+import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 
 /**
@@ -58,6 +60,14 @@ public final class ControllerWrite {
 
     public Optional<Uuid> topicId(String name) {
         return Optional.ofNullable(controller.replicationControl().getTopicId(name));
+    }
+
+    public Optional<PartitionRegistration> partition(Uuid topicId, int index) {
+        return Optional.ofNullable(controller.replicationControl().getPartition(topicId, index));
+    }
+
+    public Optional<BrokerRegistration> broker(int id) {
+        return Optional.ofNullable(controller.clusterControl().registration(id));
     }
 
     public Map<String, String> configs(ConfigResource resource) {

@@ -18,16 +18,19 @@ public interface QuorumMember {
     void leave();
 
     /**
-     * Tells the quorum this controller's new endpoints. The leader of a dynamic quorum resigns if its address changes.
+     * Tells the quorum this controller's new endpoints. The leader of a dynamic quorum resigns if its listeners change.
      *
      * @param advertised all endpoints, with real ports and non-empty hosts
-     * @return completes when the voter set has the address of the first controller listener; at once in a static quorum
+     * @return completes when the voter set has these endpoints; at once in a static quorum
      *     and on an observer. After the timeout it fails, and the bound listeners are advertised again
      */
     CompletableFuture<Void> advertise(Collection<Endpoint> advertised, long timeoutMs);
 
     /** A known mistake that may keep this node from its quorum, as a line with the way out. It names addresses. */
     Optional<String> obstacle();
+
+    /** A line with the way out, if this node has met another quorum of its cluster within the last minute. It names addresses. */
+    Optional<String> otherQuorum();
 
     /** If this controller has caught up and is no voter: a line with the reason and the way out. It names addresses. */
     Optional<String> missingVote();

@@ -1,7 +1,9 @@
 package io.gregor.metadata.internal;
 
+import io.gregor.shared.metadata.Recovery;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,6 +99,8 @@ final class LeaderCheck extends ChannelInFront {
                 .thenApply(verdict -> {
                     if (verdict == Verdict.OWN && known.highWatermark() > 0) {
                         proven = leader;
+                    } else if (verdict == Verdict.FOREIGN) {
+                        var _ = channel.send(fetches.objection(leader.server()));
                     }
                     return verdict == Verdict.OWN || (verdict == Verdict.UNKNOWN && !changesLog)
                             ? response
@@ -116,8 +120,20 @@ final class LeaderCheck extends ChannelInFront {
         return channel.send(fetches.to(leader.server(), leader.epoch(), position))
                 .thenApply(response -> QuorumFetches.partition(response)
                         .filter(partition -> partition.errorCode() == Errors.NONE.code())
-                        .map(partition -> isLater || batch.isMissingIn(partition) ? lacks(leader, known) : has(leader))
+                        .map(partition -> {
+                            if (Recovery.count(partition.logStartOffset()) > Recovery.count(batch.offset())) {
+                                return ofRecovered(leader, partition.logStartOffset());
+                            }
+                            return isLater || batch.isMissingIn(partition) ? lacks(leader, known) : has(leader);
+                        })
                         .orElse(Verdict.UNKNOWN));
+    }
+
+    /** The snapshot of a recovered quorum would replace this node's log, which may be the only copy of the last changes. */
+    private Verdict ofRecovered(Leader leader, long recoveredOffset) {
+        OptionalLong lost = RecoveryGuard.firstLostChange(log, recoveredOffset);
+        lost.ifPresent(offset -> quorum.metRecovered(leader.server(), leader.id(), offset));
+        return lost.isPresent() ? Verdict.FOREIGN : has(leader);
     }
 
     private Verdict has(Leader leader) {

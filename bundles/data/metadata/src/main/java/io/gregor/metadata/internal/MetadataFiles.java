@@ -88,7 +88,7 @@ record MetadataFiles(Path folder) {
             throw new StorageFaultException("metadata log is damaged or incomplete: file=" + last + " is usable up to"
                     + " offset=" + end + ", but offset=" + committed
                     + " was committed, and this is the only controller;"
-                    + " nothing was cut: restore the folder from a backup or from a broker"
+                    + " nothing was cut: run gregor recover --from with a broker's copy of the folder"
                     + " (docs/operate/controllers.md); to lose the topics, users and ACLs that were created in"
                     + " between, delete "
                     + folder.resolve(CommittedOffset.FILE_NAME));

@@ -2,7 +2,9 @@ package io.gregor.metadata.internal;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.internal.node.Role;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +18,7 @@ import org.apache.kafka.common.message.BeginQuorumEpochRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.VoteRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.VoterSet;
@@ -25,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 final class OwnQuorum {
     private static final String WAY_OUT = "stop the controllers that were formatted by mistake (with --standalone, or"
             + " on an empty disk), then give them their old disks or let them join the other quorum, which loses what"
-            + " was created through them; see docs/operate/controllers.md";
+            + " was created through them; if most controllers have lost their disks, run gregor recover on a survivor;"
+            + " see docs/operate/controllers.md";
+
+    private static final long SHOWN_MS = 60_000;
 
     private final NodeConfig config;
     private final NodeIdentity identity;
@@ -34,6 +40,11 @@ final class OwnQuorum {
     private final Supplier<VoterSet> voters;
     private final Reports reports;
     private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable Meeting lastMeeting;
+
+    /** What the node has last found of another quorum. */
+    private record Meeting(String subject, String line, long timeMs) {}
 
     /** Where the lines for the operator go: one that the node survives, and one that ends it. */
     record Reports(Consumer<String> error, Consumer<String> fatal) {}
@@ -77,6 +88,50 @@ final class OwnQuorum {
 
     void metOwn(Node server) {
         reported.remove(address(server));
+        Meeting last = lastMeeting;
+        if (last != null && last.subject().equals(address(server))) {
+            lastMeeting = null;
+        }
+    }
+
+    /** Returns the line about another quorum that this node has met lately. */
+    Optional<String> other() {
+        return Optional.ofNullable(lastMeeting)
+                .filter(last -> Time.SYSTEM.hiResClockMs() - last.timeMs() < SHOWN_MS)
+                .map(Meeting::line);
+    }
+
+    /** A controller ends, because it could form the previous quorum again with the other controllers that have returned. */
+    void metRecovered(Node server, int leaderId, long changeOffset) {
+        met(
+                address(server),
+                config.roles().contains(Role.CONTROLLER) ? reports.fatal() : reports.error(),
+                "controller=" + leaderId + " at " + address(server) + " leads a quorum that was recovered from an older"
+                        + " copy of the metadata, which lacks this node's changes from offset=" + changeOffset
+                        + " on, so this node does not join: stop that controller, and run gregor recover --from there"
+                        + " with a copy of " + folder()
+                        + "; to lose those changes, stop this node, and move that folder"
+                        + " out of its directory");
+    }
+
+    /** Ends a leader that has been called by a node of a recovered quorum. */
+    void superseded() {
+        met(
+                "superseded",
+                reports.fatal(),
+                "this controller leads a quorum that gregor recover has replaced, and no node of the recovered quorum"
+                        + " follows it: write the recovered controllers into "
+                        + QuorumConfig.QUORUM_BOOTSTRAP_SERVERS_CONFIG + ", move " + folder()
+                        + " out of its directory, and start this node again");
+    }
+
+    private Path folder() {
+        return config.metadataLogDir().resolve(Topic.CLUSTER_METADATA_TOPIC_PARTITION.toString());
+    }
+
+    private void met(String subject, Consumer<String> report, String line) {
+        lastMeeting = new Meeting(subject, line, Time.SYSTEM.hiResClockMs());
+        once(subject, report, line);
     }
 
     /** Ends the node only if no controller of its own quorum is left: one mistake must not stop a sound cluster. */
@@ -84,17 +139,17 @@ final class OwnQuorum {
         String fact = "controller=" + leaderId + " at " + address(server) + " leads another quorum with cluster.id="
                 + clusterId() + ": it lacks metadata that this node has as committed (offset=" + highWatermark + ")";
         if (isOnlyController(leaderId)) {
-            once(
+            met(
                     address(server),
                     reports.fatal(),
                     fact + ", so it was formatted anew or restored from an old copy; nothing was cut: give that"
-                            + " controller its disk back, or a copy of this node's metadata log"
-                            + " (docs/operate/controllers.md);"
+                            + " controller its disk back, or run gregor recover --from there with a copy of this"
+                            + " node's metadata log (docs/operate/controllers.md);"
                             + " to follow it and lose this node's topics, users and ACLs, move "
-                            + config.metadataLogDir().resolve(Topic.CLUSTER_METADATA_TOPIC_PARTITION.toString())
+                            + folder()
                             + " out of the log directory");
         } else {
-            once(address(server), reports.error(), fact + ", and this node does not follow it: " + WAY_OUT);
+            met(address(server), reports.error(), fact + ", and this node does not follow it: " + WAY_OUT);
         }
     }
 
@@ -113,7 +168,14 @@ final class OwnQuorum {
      */
     boolean admits(ApiMessage request) {
         if (request instanceof FetchRequestData fetch) {
-            isOfThisCluster(fetch.clusterId());
+            if (isOfThisCluster(fetch.clusterId()) && QuorumFetches.isObjection(fetch)) {
+                met(
+                        "caller",
+                        reports.error(),
+                        "a node of another quorum with cluster.id=" + clusterId() + " has metadata that this quorum"
+                                + " lacks, and does not follow it; gregor status on that node says why; if these"
+                                + " controllers were formatted anew, stop them, and run gregor recover on the newest copy");
+            }
         } else if (request instanceof VoteRequestData vote && isOfThisCluster(vote.clusterId())) {
             return admits(vote.topics().stream()
                     .flatMap(topic -> topic.partitions().stream())
@@ -136,7 +198,7 @@ final class OwnQuorum {
             call.ifPresent(this::checkVoterId);
             return true;
         }
-        once(
+        met(
                 "election",
                 reports.error(),
                 "controller=" + call.get().controllerId() + " of another quorum with cluster.id=" + clusterId()

@@ -21,6 +21,9 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 record QuorumFetches(NetworkChannel channel, String clusterId) {
     static final OffsetAndEpoch START = new OffsetAndEpoch(0, 0);
 
+    /** The rack of an {@link #objection}. Raft ignores that field. */
+    private static final String OF_ANOTHER_QUORUM = "another quorum";
+
     RaftRequest.Outbound to(Node server, int leaderEpoch, OffsetAndEpoch position) {
         FetchRequestData fetch = RaftUtil.singletonFetchRequest(
                         Topic.CLUSTER_METADATA_TOPIC_PARTITION,
@@ -33,6 +36,17 @@ record QuorumFetches(NetworkChannel channel, String clusterId) {
                 .setMaxWaitMs(0)
                 .setMaxBytes(1);
         return new RaftRequest.Outbound(channel.newCorrelationId(), fetch, server, Time.SYSTEM.milliseconds());
+    }
+
+    /** Tells a leader that this node has metadata which the leader lacks. Nothing else would show that in the leader's status. */
+    RaftRequest.Outbound objection(Node leader) {
+        RaftRequest.Outbound request = to(leader, 0, START);
+        ((FetchRequestData) request.data()).setRackId(OF_ANOTHER_QUORUM);
+        return request;
+    }
+
+    static boolean isObjection(FetchRequestData fetch) {
+        return fetch.rackId().equals(OF_ANOTHER_QUORUM);
     }
 
     /** The metadata log's part of a response; nothing if the request failed as a whole. */

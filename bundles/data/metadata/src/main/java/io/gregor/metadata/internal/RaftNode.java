@@ -13,6 +13,7 @@ import io.gregor.metadata.internal.mistake.OwnVote;
 import io.gregor.metadata.internal.mistake.WrongServers;
 import io.gregor.metadata.internal.role.EarlyElection;
 import io.gregor.metadata.internal.role.RaftInternals;
+import io.gregor.metadata.internal.role.RaftPacing;
 import io.gregor.shared.disk.DiskAccess;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -67,6 +68,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     private final KafkaRaftClient<ApiMessageAndVersion> client;
     private final VoterAddress address;
     private final OwnQuorum quorum;
+    private final RecoveryGuard recoveries;
     private final ServerCheck.Self member;
     private final RivalSearch rivals;
     private final CommittedOffset committed;
@@ -102,6 +104,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
                 new OwnVote(own));
         state = left.orElseGet(() -> build(identity, endpoints));
         client = state.driver().client();
+        recoveries = new RecoveryGuard(config.nodeId(), state.log().log(), client::leaderAndEpoch, quorum);
         Forwarder<NetworkChannel> network = state.relays().network();
         if (left.isPresent()) {
             Utils.closeQuietly(network.target(), "network channel"); // first, because both have the same metrics
@@ -185,6 +188,11 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
         return member.servers().obstacle();
     }
 
+    /** Another quorum of this cluster that this node has met lately. */
+    public Optional<String> otherQuorum() {
+        return quorum.other();
+    }
+
     /** Why this controller does not vote. */
     public Optional<String> missingVote() {
         return member.vote().missing();
@@ -251,7 +259,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     @Override
     public CompletionStage<ApiMessage> handleRequest(
             RequestContext context, RequestHeader header, ApiMessage request, long createdTimeMs) {
-        if (!quorum.admits(request)) {
+        if (!quorum.admits(request) || !recoveries.admits(request)) {
             return CompletableFuture.completedFuture(
                     RaftUtil.errorResponse(header.apiKey(), Errors.BROKER_NOT_AVAILABLE));
         }

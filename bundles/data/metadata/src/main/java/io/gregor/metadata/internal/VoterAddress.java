@@ -47,7 +47,7 @@ public final class VoterAddress implements NodeReconfigurable {
         this.voters = voters;
     }
 
-    /** Call it after the endpoints have changed. A leader with a new address resigns. */
+    /** Call it after the endpoints have changed. A leader with a new address or a new listener resigns. */
     public void changed() {
         LeaderAndEpoch now = client.leaderAndEpoch();
         if (now.isLeader(self.id()) && isOutdated()) {
@@ -55,7 +55,7 @@ public final class VoterAddress implements NodeReconfigurable {
         }
     }
 
-    /** Completes when the voter set has no other address of this node than the current one; fails after the timeout. */
+    /** Completes when the voter set has the current listeners of this node; fails after the timeout. */
     public CompletableFuture<Void> recorded(long timeoutMs) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         check(done);
@@ -74,7 +74,7 @@ public final class VoterAddress implements NodeReconfigurable {
         VoterSet now = voters.get();
         return client.kraftVersion().isReconfigSupported()
                 && now.isVoter(self)
-                && !now.listeners(self.id()).address(listener).equals(endpoints.address(listener));
+                && !now.listeners(self.id()).equals(endpoints);
     }
 
     @Override

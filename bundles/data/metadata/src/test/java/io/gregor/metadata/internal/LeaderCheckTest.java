@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.shared.metadata.Recovery;
 import io.gregor.testing.FakeNodeConfig;
 import io.gregor.testing.ManualTime;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Node;
@@ -19,12 +21,16 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.metadata.NoOpRecord;
+import org.apache.kafka.common.metadata.TopicRecord;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.NetworkChannel;
 import org.apache.kafka.raft.QuorumConfig;
+import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
@@ -221,6 +227,46 @@ class LeaderCheckTest implements NetworkChannel {
 
         assertThatThrownBy(() -> search.requireNone(Path.of("data")))
                 .hasMessageContainingAll("--standalone", "127.0.0.1:9094", "--no-initial-controllers");
+    }
+
+    @Test
+    void aRecoveredQuorumIsFollowedUnlessItLacksAChangeOfThisNode() {
+        own.epoch(1, 0).append(new TopicRecord()).commit().append(new NoOpRecord());
+        remote = foreign.recoveredFrom(2);
+        leaderEpoch = Recovery.EPOCH_MARGIN + 1;
+        assertThat(isPassed(1)).isTrue();
+        assertThat(quorum.other()).isEmpty();
+
+        own.append(new TopicRecord());
+        configure(THREE_VOTERS, "");
+        assertThat(isPassed(1)).isFalse();
+        assertThat(quorum.other().orElseThrow()).contains("from offset=3 on", "gregor recover --from");
+    }
+
+    @Test
+    void aRecoveredVoterAdmitsOnlyTheHarmlessCallsOfThePreviousQuorum() {
+        configure("1@self.invalid:9093", "");
+        RaftLog recovered = own.recoveredFrom(2).log();
+
+        assertThat(new RecoveryGuard(1, recovered, () -> new LeaderAndEpoch(OptionalInt.of(1), 6), quorum)
+                        .admits(vote("cluster", DIRECTORY)))
+                .isTrue();
+        assertThat(new RecoveryGuard(1, recovered, () -> new LeaderAndEpoch(OptionalInt.of(1), 4), quorum)
+                        .admits(vote("cluster", DIRECTORY)))
+                .isFalse();
+    }
+
+    @Test
+    void aLeaderEndsWhenANodeOfARecoveredQuorumCallsIt() {
+        RecoveryGuard guard =
+                new RecoveryGuard(1, own.epoch(1, 1).log(), () -> new LeaderAndEpoch(OptionalInt.of(1), 1), quorum);
+        QuorumFetches fetches = new QuorumFetches(this, "cluster");
+
+        guard.admits(fetches.to(SERVER, 1, new OffsetAndEpoch(99, 1)).data());
+        assertThat(fatal).isEmpty();
+        guard.admits(fetches.to(SERVER, 1, new OffsetAndEpoch(Recovery.OFFSET_MARGIN, 1))
+                .data());
+        assertThat(fatal).singleElement().asString().contains("gregor recover has replaced");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gregor.metadata.internal;
 
 import io.gregor.internal.resident.metadata.RaftState;
+import io.gregor.shared.metadata.Recovery;
 import io.gregor.testing.FakeNodeConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,7 +12,10 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.LeaderChangeMessage;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -21,6 +25,7 @@ import org.apache.kafka.raft.Isolation;
 import org.apache.kafka.raft.LogOffsetMetadata;
 import org.apache.kafka.raft.RaftLog;
 import org.apache.kafka.raft.ValidOffsetAndEpoch;
+import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 import org.apache.kafka.snapshot.RecordsSnapshotWriter;
 
@@ -74,6 +79,32 @@ final class MetadataLog implements AutoCloseable {
         return this;
     }
 
+    /** Appends a batch with this record. */
+    MetadataLog append(ApiMessage message) {
+        ApiMessageAndVersion versioned = new ApiMessageAndVersion(message, (short) 0);
+        ObjectSerializationCache cache = new ObjectSerializationCache();
+        byte[] bytes = new byte[MetadataRecordSerde.INSTANCE.recordSize(versioned, cache)];
+        MetadataRecordSerde.INSTANCE.write(versioned, cache, new ByteBufferAccessor(ByteBuffer.wrap(bytes)));
+        int epoch = log().lastFetchedEpoch();
+        log().appendAsLeader(
+                        MemoryRecords.withRecords(
+                                log().endOffset().offset(), Compression.NONE, epoch, new SimpleRecord(history, bytes)),
+                        epoch);
+        return this;
+    }
+
+    /** Makes this the log that a recovery begins from a copy with this end offset. */
+    MetadataLog recoveredFrom(long endOffset) {
+        OffsetAndEpoch id = new OffsetAndEpoch(endOffset + Recovery.OFFSET_MARGIN, Recovery.EPOCH_MARGIN);
+        try (var writer = new RecordsSnapshotWriter.Builder()
+                .setRawSnapshotWriter(log().createNewSnapshotUnchecked(id).orElseThrow())
+                .build(MetadataRecordSerde.INSTANCE)) {
+            writer.freeze();
+        }
+        log().truncateToLatestSnapshot();
+        return this;
+    }
+
     MetadataLog commit() {
         log().updateHighWatermark(new LogOffsetMetadata(log().endOffset().offset()));
         return this;
@@ -97,6 +128,7 @@ final class MetadataLog implements AutoCloseable {
         FetchRequestData.FetchPartition asked =
                 request.topics().get(0).partitions().get(0);
         FetchResponseData.PartitionData answer = new FetchResponseData.PartitionData().setRecords(MemoryRecords.EMPTY);
+        answer.setLogStartOffset(log().startOffset());
         answer.currentLeader().setLeaderId(100).setLeaderEpoch(epoch);
         ValidOffsetAndEpoch valid = log().validateOffsetAndEpoch(asked.fetchOffset(), asked.lastFetchedEpoch());
         OffsetAndEpoch end = valid.offsetAndEpoch();

@@ -1,6 +1,7 @@
 package io.gregor.metadata.internal.mistake;
 
 import io.gregor.internal.node.Role;
+import io.gregor.shared.metadata.QuorumObstacles;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -98,6 +99,8 @@ public final class WrongServers {
         if (member.settings().voters().isEmpty()) {
             ofVoters().ifPresent(member.error());
         }
+        obstacles().scram().ifPresent(member.error());
+        obstacles().missingListener().ifPresent(member.error());
     }
 
     /** A mistake that may keep this node from its quorum now. */
@@ -106,7 +109,13 @@ public final class WrongServers {
                 .findFirst()
                 .map(first -> line(first.getKey(), first.getValue()))
                 .or(() -> staticQuorum.filter(line -> knowsNoVoter()))
-                .or(this::ofVoters);
+                .or(this::ofVoters)
+                .or(() -> obstacles().scram())
+                .or(() -> obstacles().otherAddresses());
+    }
+
+    private QuorumObstacles obstacles() {
+        return new QuorumObstacles(member.config(), member.voters().get());
     }
 
     private void end(String line) {

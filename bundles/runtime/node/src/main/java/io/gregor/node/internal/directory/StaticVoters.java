@@ -36,8 +36,7 @@ final class StaticVoters {
                 quorum.voters(),
                 "must keep the ids " + stored + " with which this node's metadata log was written, since other voters"
                         + " can elect a leader that has none of its topics; only hosts and ports may change: restore"
-                        + " the ids, or follow \"Changing static voters\" in docs/operate/controllers.md,"
-                        + " whose last step deletes " + file);
+                        + " the ids, or follow \"Changing static voters\" in docs/operate/controllers.md");
     }
 
     /** None for a dynamic quorum, whose voters are in the log. The metadata bundle reports a damaged file. */

@@ -32,7 +32,7 @@ class StaticVotersTest {
         assertThatThrownBy(() -> open(file))
                 .isInstanceOf(InvalidSettingsException.class)
                 .hasMessageStartingWith("controller.quorum.voters=")
-                .hasMessageContainingAll("must keep the ids [1]", "none of its topics", state.toString());
+                .hasMessageContainingAll("must keep the ids [1]", "none of its topics", "Changing static voters");
         Files.delete(state);
         assertThat(open(file)).isEqualTo("abc");
     }

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Time;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Component;
@@ -98,6 +99,13 @@ public final class NodeChecks {
                 .flatMap(LiveConfig::journalProblem)
                 .ifPresent(line -> found.add(Condition.of(WARNING, "journal", "", line, "change:list")));
         found.addAll(PluginRules.ofHangs(Hangs.all()));
+        Optional.ofNullable(member)
+                .flatMap(QuorumMember::otherQuorum)
+                .ifPresent(line ->
+                        found.add(Condition.of(CRITICAL, NodeRules.QUORUM, "other", Printable.of(line), "node:show")));
+        Optional.ofNullable(metadata)
+                .flatMap(served -> RecoveryRules.waiting(served.image()))
+                .ifPresent(found::add);
         if (state.isReady()) {
             addDisks(found);
             Optional.ofNullable(member)
@@ -138,7 +146,12 @@ public final class NodeChecks {
     }
 
     private List<Condition> measureDisks() {
-        return DiskRules.nearlyFull(disks(), File::new);
+        return Stream.concat(
+                        DiskRules.nearlyFull(disks(), File::new).stream(),
+                        Optional.ofNullable(metadata)
+                                .flatMap(served -> RecoveryRules.setAside(served.image(), disks()))
+                                .stream())
+                .toList();
     }
 
     private List<DirectoryRow> disks() {

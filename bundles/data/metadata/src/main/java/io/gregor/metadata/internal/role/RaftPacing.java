@@ -1,6 +1,5 @@
-package io.gregor.metadata.internal;
+package io.gregor.metadata.internal.role;
 
-import io.gregor.metadata.internal.role.RaftInternals;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.common.utils.Time;
@@ -11,7 +10,7 @@ import org.apache.kafka.raft.QuorumState;
  * Pauses the Raft thread after a poll if needed. Once an observer's fetch timeout has expired, Kafka's client polls
  * without waiting, which would cost each broker a core for as long as it reaches no active controller. Immutable.
  */
-record RaftPacing(KafkaRaftClient<?> client) implements Runnable {
+public record RaftPacing(KafkaRaftClient<?> client) implements Runnable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     @Override

@@ -1,9 +1,13 @@
-package io.gregor.metadata.internal;
+package io.gregor.metadata.internal.role;
 
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
+import io.gregor.metadata.internal.OutgoingSecurity;
+import io.gregor.metadata.internal.OutgoingSettings;
+import io.gregor.metadata.internal.QuorumEndpoints;
+import io.gregor.metadata.internal.RaftNode;
 import io.gregor.testing.FakeNodeConfig;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
