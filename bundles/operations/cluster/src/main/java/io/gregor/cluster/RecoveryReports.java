@@ -79,13 +79,14 @@ public final class RecoveryReports implements MetadataPublisher {
         this.peers = peers;
         thread.setKeepAliveTime(2 * REPEAT_MS, TimeUnit.MILLISECONDS);
         thread.allowCoreThreadTimeOut(true);
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         installation = new PublisherInstallation(feed, this);
         var _ = installation.install();
     }
 
     @Deactivate
     void stop() {
-        thread.shutdownNow();
+        thread.shutdown();
         installation.removeAndWait(REMOVAL_MS, late -> LOGGER.debug("the publisher is removed late", late));
     }
 

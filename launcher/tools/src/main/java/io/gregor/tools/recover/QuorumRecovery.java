@@ -6,6 +6,7 @@ import io.gregor.node.internal.directory.DirectoryContent;
 import io.gregor.shared.metadata.Recovery;
 import io.gregor.tools.metadata.MetadataFolder;
 import io.gregor.tools.options.UsageException;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
@@ -47,19 +48,15 @@ record QuorumRecovery(NodeConfig config, Optional<Path> from, PrintStream out) {
                 Files.isDirectory(source),
                 "folder=" + source + " does not exist; give a copy of " + folder().getFileName() + " to --from");
         requireSameCluster(source, own);
-        FileLock lock = new FileLock(
-                config.metadataLogDir().resolve(LogManager.LOCK_FILE_NAME).toFile());
-        try {
-            require(
-                    !isConfirmed || lock.tryLock(),
-                    "a node runs on directory=" + config.metadataLogDir() + "; stop it first");
+        boolean isController = config.roles().contains(Role.CONTROLLER);
+        require(
+                isController || !isConfirmed,
+                "this node is no controller; copy the folder to a controller, and give it to --from there");
+        try (Closeable _ = isConfirmed ? lock() : () -> {}) {
             MetadataCopy copy = new MetadataCopy(source);
             copy.describe().forEach(out::println);
             out.println();
-            if (!config.roles().contains(Role.CONTROLLER)) {
-                require(
-                        !isConfirmed,
-                        "this node is no controller; copy the folder to a controller, and give it to --from there");
+            if (!isController) {
                 out.print(RecoveryText.OF_BROKER);
                 return;
             }
@@ -67,9 +64,19 @@ record QuorumRecovery(NodeConfig config, Optional<Path> from, PrintStream out) {
             requireSilence(copy);
             RecoveryText text = new RecoveryText(config, own.clusterId().orElseThrow(), snapshot);
             out.print(isConfirmed ? text.done(replaceFolder(snapshot)) : text.dryRun());
-        } finally {
+        }
+    }
+
+    /** Takes the lock that a running node holds. */
+    private Closeable lock() throws IOException {
+        FileLock lock = new FileLock(
+                config.metadataLogDir().resolve(LogManager.LOCK_FILE_NAME).toFile());
+        boolean isTaken = lock.tryLock();
+        if (!isTaken) {
             lock.unlockAndClose();
         }
+        require(isTaken, "a node runs on directory=" + config.metadataLogDir() + "; stop it first");
+        return lock::unlockAndClose;
     }
 
     private Path folder() {

@@ -29,7 +29,7 @@ public interface QuorumMember {
     /** A known mistake that may keep this node from its quorum, as a line with the way out. It names addresses. */
     Optional<String> obstacle();
 
-    /** A line with the way out, if this node has met another quorum of its cluster within the last minute. It names addresses. */
+    /** A line with the way out, if this node has met another quorum of its cluster in the last seconds. It names addresses. */
     Optional<String> otherQuorum();
 
     /** If this controller has caught up and is no voter: a line with the reason and the way out. It names addresses. */

@@ -3,6 +3,7 @@ package io.gregor.metadata.internal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.NodeIdentity;
 import io.gregor.internal.node.Role;
+import io.gregor.metadata.internal.mistake.RivalLeader;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +32,8 @@ final class OwnQuorum {
             + " was created through them; if most controllers have lost their disks, run gregor recover on a survivor;"
             + " see docs/operate/controllers.md";
 
-    private static final long SHOWN_MS = 60_000;
+    /** A node meets the other quorum with each fetch, so a line ends this long after its cause. */
+    private static final long SHOWN_MS = 15_000;
 
     private final NodeConfig config;
     private final NodeIdentity identity;
@@ -112,6 +114,14 @@ final class OwnQuorum {
                         + " with a copy of " + folder()
                         + "; to lose those changes, stop this node, and move that folder"
                         + " out of its directory");
+    }
+
+    void metRival(RivalLeader rival) {
+        met(
+                "rival",
+                reports.error(),
+                "controller=" + rival.id() + " has been elected by another quorum with cluster.id=" + clusterId()
+                        + " in epoch=" + rival.epoch() + ", for which this node knows another leader: " + WAY_OUT);
     }
 
     /** Ends a leader that has been called by a node of a recovered quorum. */

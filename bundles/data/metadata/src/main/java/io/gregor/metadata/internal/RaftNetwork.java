@@ -6,8 +6,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Utils;
@@ -27,16 +29,19 @@ final class RaftNetwork implements NetworkChannel {
     private final NetworkChannel checked;
     private final FailedFetches channel;
     private final OutgoingSecurity security;
+    private final Predicate<ApiMessage> namesRival;
     private final Set<Runnable> failures = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
-    /** Starts the channel's thread. Closing it closes {@code security} too. */
+    /** Starts the channel's thread. Closing it closes {@code security} too. A response that names a rival leader looks to Raft like a failure. */
     RaftNetwork(
             RaftChannel.Opened opened,
             RaftLog log,
             OwnQuorum quorum,
             ServerCheck.Self self,
-            OutgoingSecurity security) {
+            OutgoingSecurity security,
+            Predicate<ApiMessage> namesRival) {
+        this.namesRival = namesRival;
         this.kafka = opened.channel();
         this.checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
         this.channel = new FailedFetches(
@@ -66,7 +71,13 @@ final class RaftNetwork implements NetworkChannel {
             failure.run();
         } else {
             channel.send(request).whenComplete((received, fault) -> {
-                var _ = fault == null ? response.complete(received) : response.completeExceptionally(fault);
+                if (fault != null) {
+                    response.completeExceptionally(fault);
+                } else if (namesRival.test(received.data())) {
+                    failure.run();
+                } else {
+                    response.complete(received);
+                }
             });
         }
         return response.whenComplete((received, fault) -> failures.remove(failure));

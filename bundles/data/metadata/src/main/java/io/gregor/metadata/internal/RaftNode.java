@@ -10,6 +10,7 @@ import io.gregor.internal.resident.metadata.RaftState;
 import io.gregor.internal.storage.StorageFaultException;
 import io.gregor.metadata.internal.mistake.Member;
 import io.gregor.metadata.internal.mistake.OwnVote;
+import io.gregor.metadata.internal.mistake.RivalLeader;
 import io.gregor.metadata.internal.mistake.WrongServers;
 import io.gregor.metadata.internal.role.EarlyElection;
 import io.gregor.metadata.internal.role.RaftInternals;
@@ -152,7 +153,18 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
 
     private RaftNetwork openNetwork(RaftLog log) {
         return new RaftNetwork(
-                RaftChannel.open(security, metrics, logContext, threadPrefix), log, quorum, member, security);
+                RaftChannel.open(security, metrics, logContext, threadPrefix),
+                log,
+                quorum,
+                member,
+                security,
+                this::namesRival);
+    }
+
+    private boolean namesRival(ApiMessage message) {
+        Optional<RivalLeader> rival = RivalLeader.in(message, client.leaderAndEpoch());
+        rival.ifPresent(quorum::metRival);
+        return rival.isPresent();
     }
 
     private void afterPoll(RaftPacing pacing) {
@@ -259,7 +271,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
     @Override
     public CompletionStage<ApiMessage> handleRequest(
             RequestContext context, RequestHeader header, ApiMessage request, long createdTimeMs) {
-        if (!quorum.admits(request) || !recoveries.admits(request)) {
+        if (!quorum.admits(request) || !recoveries.admits(request) || namesRival(request)) {
             return CompletableFuture.completedFuture(
                     RaftUtil.errorResponse(header.apiKey(), Errors.BROKER_NOT_AVAILABLE));
         }
