@@ -91,8 +91,7 @@ record Observations(
                     : superUsers.contains(use.principal()) ? Cover.SUPER_USER : cover.of(use);
             boolean isUncovered = found == Cover.NONE || found == Cover.EXCLUDED;
             // A right that somebody has taken away on purpose must not be proposed again, so a later denial wins over
-            // an
-            // earlier use from any host.
+            // an earlier use from any host.
             if (isUncovered && deniedMs.getOrDefault(key(use, ""), 0L) >= use.lastMs()) {
                 found = found == Cover.NONE && worked.contains(key(use, "")) ? Cover.LOST : Cover.DENIED;
             } else if (isUncovered && use.listsAll()) {
