@@ -139,13 +139,18 @@ public final class RecoveryReports implements MetadataPublisher {
     /** A log in a failed directory may have the last records, so its partition goes on waiting. */
     private Optional<End> end(TopicIdPartition id, int leaderEpoch) {
         String topicId = id.topicId().toString();
-        if (logs.incomplete().find(id).isPresent()) {
-            return Optional.of(new End(topicId, id.partition(), leaderEpoch, -1, End.INCOMPLETE));
-        }
+        boolean isIncomplete = logs.incomplete().find(id).isPresent();
         return logs.manager()
                 .getLog(id.topicPartition())
                 .map(log -> new End(
-                        topicId, id.partition(), leaderEpoch, log.latestEpoch().orElse(-1), log.logEndOffset()));
+                        topicId,
+                        id.partition(),
+                        leaderEpoch,
+                        log.latestEpoch().orElse(-1),
+                        log.logEndOffset(),
+                        isIncomplete))
+                .or(() -> Optional.of(new End(topicId, id.partition(), leaderEpoch, -1, 0, true))
+                        .filter(End::isIncomplete));
     }
 
     @Override

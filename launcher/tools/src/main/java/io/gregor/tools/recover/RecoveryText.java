@@ -19,6 +19,7 @@ record RecoveryText(NodeConfig config, String clusterId, RecoveredSnapshot snaps
                 Run this on each node that is left, brokers too. The newest copy has the highest epoch,
                 and then the highest offset of its last change; --from takes the copy of another node.
 
+                After an earlier recovery, the newest copy is that of a node that refuses to join.
                 With --yes, node %d becomes the only voter, at %s.
                   * Topics, ACLs, users, masks and settings from after the last change are lost.
                     A right that was taken away since then comes back.

@@ -89,7 +89,7 @@ record MetadataFiles(Path folder) {
                     + " offset=" + end + ", but offset=" + committed
                     + " was committed, and this is the only controller;"
                     + " nothing was cut: run gregor recover --from with a broker's copy of the folder"
-                    + " (docs/operate/controllers.md); to lose the topics, users and ACLs that were created in"
+                    + " (docs/operate/lost-quorum.md); to lose the topics, users and ACLs that were created in"
                     + " between, delete "
                     + folder.resolve(CommittedOffset.FILE_NAME));
         }

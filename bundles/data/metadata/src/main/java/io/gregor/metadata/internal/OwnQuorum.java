@@ -30,7 +30,7 @@ final class OwnQuorum {
     private static final String WAY_OUT = "stop the controllers that were formatted by mistake (with --standalone, or"
             + " on an empty disk), then give them their old disks or let them join the other quorum, which loses what"
             + " was created through them; if most controllers have lost their disks, run gregor recover on a survivor;"
-            + " see docs/operate/controllers.md";
+            + " see docs/operate/controllers.md and lost-quorum.md";
 
     /** A node meets the other quorum with each fetch, so a line ends this long after its cause. */
     private static final long SHOWN_MS = 15_000;
@@ -154,7 +154,7 @@ final class OwnQuorum {
                     reports.fatal(),
                     fact + ", so it was formatted anew or restored from an old copy; nothing was cut: give that"
                             + " controller its disk back, or run gregor recover --from there with a copy of this"
-                            + " node's metadata log (docs/operate/controllers.md);"
+                            + " node's metadata log (docs/operate/lost-quorum.md);"
                             + " to follow it and lose this node's topics, users and ACLs, move "
                             + folder()
                             + " out of the log directory");

@@ -4,6 +4,7 @@ import io.gregor.internal.replication.LagCause;
 import io.gregor.internal.replication.LagCause.Kind;
 import io.gregor.internal.replication.ReplicaProblem;
 import io.gregor.replication.internal.fetcher.FetchStatus;
+import io.gregor.shared.metadata.Recovery;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -115,6 +116,13 @@ record CauseRules(PartitionMetadata partition, int brokerId, BrokerLogs logs, Se
                     "the partition has no replica with all records, and not even an unclean election finds a leader",
                     "stop the broker and put the disk or the files back; or run replica:accept --all there, which says"
                             + " what would be lost");
+        }
+        if (Recovery.waits(registration)) {
+            return observed(
+                    Kind.NO_LEADER,
+                    "since gregor recover, the partition waits for all its replicas, and then takes the most recent log",
+                    "start the brokers that cluster:status names; if all run, the most recent log is incomplete: put its"
+                            + " files back, or accept the loss with kafka-leader-election.sh --election-type UNCLEAN");
         }
         Optional<int[]> awaited = Stream.of(registration.isr, registration.elr, registration.lastKnownElr)
                 .filter(ids -> ids.length > 0)

@@ -19,8 +19,9 @@ public final class LogEnds {
     /** The call with which a broker sends its {@link Report} to the active controller. */
     public static final String OPERATION = "recovery.log-ends";
 
-    private static final Comparator<End> LATER =
-            Comparator.comparingInt(End::lastEpoch).thenComparingLong(End::endOffset);
+    private static final Comparator<End> LATER = Comparator.comparingInt(End::lastEpoch)
+            .thenComparingLong(End::endOffset)
+            .thenComparing(end -> !end.isIncomplete());
 
     private final Map<Integer, Known> brokers = new HashMap<>();
 
@@ -28,12 +29,10 @@ public final class LogEnds {
      * Where the log of one replica ends. The names of the components are the protocol between nodes. Immutable.
      *
      * @param leaderEpoch that of the partition in the broker's metadata, which shows that the broker has stopped appending
-     * @param endOffset {@link #INCOMPLETE} if the replica has lost records
+     * @param isIncomplete whether the replica has lost records, and so must not lead
      */
-    public record End(String topicId, int partition, int leaderEpoch, int lastEpoch, long endOffset) {
-        /** The end offset of a replica that must not lead. */
-        public static final long INCOMPLETE = -1;
-
+    public record End(
+            String topicId, int partition, int leaderEpoch, int lastEpoch, long endOffset, boolean isIncomplete) {
         private String key() {
             return topicId + "-" + partition;
         }
@@ -54,7 +53,8 @@ public final class LogEnds {
     }
 
     /**
-     * Returns the replica that must lead; empty while a replica is silent, or while the broker with the best log is fenced. Nobody waits
+     * Returns the replica that must lead; empty while a replica is silent, or while the broker with the best log is fenced. If the best log is
+     * incomplete, another leader would cut what is left of that log, so the operator decides. Nobody waits
      * for a broker that an operator has unregistered.
      */
     public Optional<Integer> leader(
@@ -73,9 +73,9 @@ public final class LogEnds {
             if (end == null || end.leaderEpoch() != partition.leaderEpoch) {
                 return Optional.empty();
             }
-            if (end.endOffset() != End.INCOMPLETE && (best == null || LATER.compare(end, best) > 0)) {
+            if (best == null || LATER.compare(end, best) > 0) {
                 best = end;
-                leader = broker;
+                leader = end.isIncomplete() ? null : broker;
             }
         }
         return Optional.ofNullable(leader)

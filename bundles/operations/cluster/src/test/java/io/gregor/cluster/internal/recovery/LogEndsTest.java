@@ -49,11 +49,18 @@ class LogEndsTest {
 
     private void report(int broker, int lastEpoch, long endOffset) {
         ends.add(
-                broker, new LogEnds.Report(BROKER_EPOCH, List.of(new End("t", 0, LEADER_EPOCH, lastEpoch, endOffset))));
+                broker,
+                new LogEnds.Report(BROKER_EPOCH, List.of(new End("t", 0, LEADER_EPOCH, lastEpoch, endOffset, false))));
+    }
+
+    private void reportIncomplete(int broker, int lastEpoch, long endOffset) {
+        ends.add(
+                broker,
+                new LogEnds.Report(BROKER_EPOCH, List.of(new End("t", 0, LEADER_EPOCH, lastEpoch, endOffset, true))));
     }
 
     private Optional<Integer> leader() {
-        return ends.leader(new End("t", 0, 0, 0, 0), PARTITION, id -> Optional.ofNullable(brokers.get(id)));
+        return ends.leader(new End("t", 0, 0, 0, 0, false), PARTITION, id -> Optional.ofNullable(brokers.get(id)));
     }
 
     @Test
@@ -83,7 +90,7 @@ class LogEndsTest {
         register(3, BROKER_EPOCH + 1, false);
         assertThat(leader()).isEmpty();
 
-        ends.add(3, new LogEnds.Report(BROKER_EPOCH + 1, List.of(new End("t", 0, 4, 5, 100))));
+        ends.add(3, new LogEnds.Report(BROKER_EPOCH + 1, List.of(new End("t", 0, 4, 5, 100, false))));
         assertThat(leader()).isEmpty();
     }
 
@@ -91,14 +98,16 @@ class LogEndsTest {
     void noShorterLogLeadsInPlaceOfAFencedBrokerAndNoIncompleteLogLeads() {
         report(1, 5, 100);
         report(2, 5, 90);
-        report(3, -1, End.INCOMPLETE);
+        reportIncomplete(3, -1, 0);
         register(1, BROKER_EPOCH, true);
         assertThat(leader()).isEmpty();
 
-        report(1, -1, End.INCOMPLETE);
+        reportIncomplete(1, 5, 91);
+        assertThat(leader()).as("while the incomplete log has more records").isEmpty();
+        reportIncomplete(1, 5, 90);
         assertThat(leader()).contains(2);
 
-        report(2, -1, End.INCOMPLETE);
+        reportIncomplete(2, -1, 0);
         assertThat(leader()).isEmpty();
     }
 }
