@@ -91,7 +91,7 @@ final class RandomOperator implements AutoCloseable {
     }
 
     /**
-     * Returns an operator who changes how clients get in, and restarts nodes. The model of the other subjects knows neither
+     * Returns an operator who changes how clients and nodes get in, and restarts nodes. The model of the other subjects knows neither
      * SASL nor client certificates, so their steps are left out.
      */
     static RandomOperator withClients(Path directory, int nodes, long seed) {
@@ -99,6 +99,7 @@ final class RandomOperator implements AutoCloseable {
         operator.entrances = new Entrances(operator.site, directory);
         operator.subjects.removeIf(subject -> !(subject instanceof Processes));
         operator.subjects.add(operator.entrances);
+        operator.subjects.add(new QuorumProtocols(operator.site, directory));
         return operator;
     }
 

@@ -9,13 +9,18 @@ import io.gregor.metadata.internal.OutgoingSecurity;
 import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.OwnLogin;
 import io.gregor.metadata.internal.Probe;
+import io.gregor.shared.listener.AcceptedProtocols;
+import io.gregor.shared.metadata.QuorumObstacles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.Node;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.network.SocketServerConfigs;
+import org.apache.kafka.raft.KRaftConfigs;
 import org.apache.kafka.raft.RaftManager;
 import org.apache.kafka.server.common.ApiMessageAndVersion;
 import org.osgi.service.component.annotations.Activate;
@@ -25,12 +30,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies new stores and credentials to the connections of Raft and of the channels to the controller. Immutable; called
+ * Applies a new protocol, new stores and new credentials to the connections of Raft and of the channels to the controller. Immutable; called
  * on the reconfiguration thread.
  */
 @Component
 public final class ControllerCredentials implements NodeReconfigurable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ControllerCredentials.class);
+
+    private static final String MECHANISM = KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG;
 
     /** Short, because a starting node waits for its stored values. */
     private static final long STORED_PROBE_TIMEOUT_MS = 2_000;
@@ -57,35 +64,67 @@ public final class ControllerCredentials implements NodeReconfigurable {
 
     @Override
     public boolean owns(String key) {
-        return security.settings().protocol() != SecurityProtocol.PLAINTEXT
-                && security.settings().uses(key);
+        return key.equals(SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG)
+                || key.equals(MECHANISM)
+                || key.equals(security.settings().listener().configPrefix() + AcceptedProtocols.SETTING)
+                || security.settings().uses(key);
     }
 
     @Override
     public boolean isReloadable(String key) {
-        return owns(key);
+        return security.settings().uses(key);
     }
 
     @Override
     public PreparedChange prepare(ConfigChange change) {
-        OutgoingSettings next = security.settings().with(change.after());
+        OutgoingSettings now = security.settings();
+        OutgoingSettings next = OutgoingSettings.toControllers(change.after());
+        if (!next.listener().equals(now.listener())) {
+            throw new ConfigException("listener=" + now.listener().value()
+                    + " must stay the first of controller.listener.names until this node restarts");
+        }
+        AcceptedProtocols.check(change);
+        if (AcceptedProtocols.hasSasl(now.protocol()) && !next.mechanism().equals(now.mechanism())) {
+            throw new ConfigException(MECHANISM + "=" + now.mechanism()
+                    + " must stay, since nodes log in with it: change it in server.properties and restart");
+        }
+        boolean isSameProtocol = next.protocol() == now.protocol();
+        if (isSameProtocol && change.keys().equals(Set.of(SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG))) {
+            return PreparedChange.of(() -> {});
+        }
         boolean isNewLogin = change.keys().stream().anyMatch(next::isLogin);
         List<Node> voters = voters(OwnLogin.canBeProbed(next, change.keys()));
         return security.prepare(
                 next,
                 candidate -> {
-                    security.checkReplacement(next);
+                    if (isSameProtocol) {
+                        security.checkReplacement(next);
+                    }
                     if (isNewLogin) {
                         OwnLogin.check(next);
                     }
                     if (change.isReplay()) {
                         return isNewLogin && isAccepted(candidate, voters);
                     }
+                    AcceptedProtocols.of(change.after())
+                            .besides(next.protocol())
+                            .filter(second ->
+                                    !AcceptedProtocols.of(change.before()).all().contains(second))
+                            .ifPresent(second -> checkComing(candidate, next.with(second)));
                     new Probe(candidate, Destinations.UNREGISTERED, Probe.TIMEOUT_MS)
                             .requireNoWorseThan(security, voters);
                     return isNewLogin;
                 },
                 "");
+    }
+
+    /** Checks the protocol that the nodes will call with next. No controller accepts that protocol yet, so no connection can try it. */
+    private static void checkComing(OutgoingSecurity candidate, OutgoingSettings coming) {
+        if (AcceptedProtocols.hasSasl(coming.protocol()) && ScramMechanism.isScram(coming.mechanism())) {
+            throw new ConfigException(QuorumObstacles.againstScram(coming.mechanism()));
+        }
+        candidate.load(coming.protocol());
+        OwnLogin.check(coming);
     }
 
     /** If a stored login is wrong, its correction has to arrive over the open connections. */

@@ -13,6 +13,7 @@ import io.gregor.metadata.internal.OutgoingSecurity;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ChannelBuilder;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.raft.RaftManager;
 import org.apache.kafka.server.RaftControllerNodeProvider;
@@ -79,6 +80,11 @@ public final class NetworkControllerChannels implements ControllerChannels, Cont
     @Override
     public ChannelBuilder channelBuilder() {
         return security.channels();
+    }
+
+    @Override
+    public ChannelBuilder channelBuilder(SecurityProtocol protocol) {
+        return security.channels(_ -> protocol);
     }
 
     @Override

@@ -1,10 +1,14 @@
 package io.gregor.cluster;
 
+import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.NodeReconfigurable;
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.login.Login;
 import io.gregor.internal.metadata.ControllerConnections;
 import io.gregor.internal.node.EngineThread;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.fault.Guarded;
+import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.peer.SelectorLink;
 import java.io.IOException;
 import java.time.Duration;
@@ -14,12 +18,14 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.ControllerRegistration;
 import org.apache.kafka.metadata.KRaftMetadataCache;
+import org.apache.kafka.network.SocketServerConfigs;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -32,10 +38,8 @@ import org.slf4j.LoggerFactory;
  * controller could not tell otherwise whether a change locks the node out. Owned by its thread, which exists only if the
  * controller listener is secured.
  */
-@Component(
-        service = {},
-        immediate = true)
-public final class ControllerGreetings {
+@Component(service = NodeReconfigurable.class, immediate = true)
+public final class ControllerGreetings implements NodeReconfigurable {
     private static final Logger LOGGER = LoggerFactory.getLogger(ControllerGreetings.class);
     private static final long CHECK_MS = 1_000;
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -52,6 +56,7 @@ public final class ControllerGreetings {
     private final NodeConfig config;
     private final KRaftMetadataCache metadata;
     private final ControllerConnections connections;
+    private final AtomicBoolean isStarted = new AtomicBoolean();
     private final Map<Integer, Greeting> greetings = new HashMap<>();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(work -> EngineThread.daemon("gregor-greetings", work));
@@ -69,10 +74,21 @@ public final class ControllerGreetings {
 
     @Activate
     void start() {
-        if (config.values()
-                        .effectiveListenerSecurityProtocolMap()
-                        .get(config.controllerListeners().get(0))
-                != SecurityProtocol.PLAINTEXT) {
+        startIfSecured(config);
+    }
+
+    @Override
+    public boolean owns(String key) {
+        return key.equals(SocketServerConfigs.LISTENER_SECURITY_PROTOCOL_MAP_CONFIG);
+    }
+
+    @Override
+    public PreparedChange prepare(ConfigChange change) {
+        return PreparedChange.of(() -> startIfSecured(change.after()));
+    }
+
+    private void startIfSecured(NodeConfig now) {
+        if (AcceptedProtocols.of(now).called() != SecurityProtocol.PLAINTEXT && !isStarted.getAndSet(true)) {
             var _ = thread.scheduleWithFixedDelay(
                     () -> Guarded.run(this::greetAll, LOGGER, "could not show the controllers this node's credentials"),
                     CHECK_MS,

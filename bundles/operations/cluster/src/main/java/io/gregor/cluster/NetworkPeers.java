@@ -8,6 +8,7 @@ import io.gregor.cluster.internal.call.Members;
 import io.gregor.cluster.internal.call.OperationServices;
 import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.cluster.ClusterNode;
+import io.gregor.internal.cluster.ControllerLogins;
 import io.gregor.internal.cluster.PeerException;
 import io.gregor.internal.cluster.PeerException.Kind;
 import io.gregor.internal.cluster.Peers;
@@ -28,6 +29,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +42,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Calls other nodes over the listeners between nodes. It has no thread and no connection while idle. Shared: any thread. */
-@Component(service = {Peers.class, NetworkPeers.class})
-public final class NetworkPeers implements Peers {
+@Component(service = {Peers.class, ControllerLogins.class, NetworkPeers.class})
+public final class NetworkPeers implements Peers, ControllerLogins {
     private static final long IDLE_THREAD_SECONDS = 10;
 
     private final LiveConfig live;
@@ -101,6 +103,16 @@ public final class NetworkPeers implements Peers {
     @Override
     public CompletableFuture<byte[]> callWithSecret(int nodeId, String operation, byte[] payload, Duration timeout) {
         return sender.send(nodeId, operation, payload, timeout, true);
+    }
+
+    @Override
+    public String principalAt(int controllerId, SecurityProtocol protocol, Duration timeout) {
+        try (Link link =
+                new SelectorLink(members().ofController(controllerId), controllers.channelBuilder(protocol), timeout)) {
+            return sender.principal(controllerId, link);
+        } catch (IOException fault) {
+            throw new PeerException(Kind.UNREACHABLE, controllerId, CallFaults.reason(fault));
+        }
     }
 
     /** Completes when the node, which may run Kafka, has responded to a request. */

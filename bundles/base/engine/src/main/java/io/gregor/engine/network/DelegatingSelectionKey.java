@@ -45,12 +45,17 @@ public final class DelegatingSelectionKey extends SelectionKey {
     }
 
     /**
-     * Gives the channel layer bytes that were read from the socket before it. They must end with the client's TLS greeting. Until the
+     * Gives the channel layer bytes that were read from the socket before it. With TLS, they must not reach beyond the client's greeting. Until the
      * layer has taken them, the key is readable, and asks for writing so that the selector returns it.
      */
     public void unread(ByteBuffer read) {
         greeting = read;
         add(OP_WRITE);
+    }
+
+    /** Whether the channel layer has yet to take bytes of {@link #unread}. */
+    public static boolean hasGreeting(SelectionKey key) {
+        return key instanceof DelegatingSelectionKey own && own.greeting.hasRemaining();
     }
 
     /** Moves bytes of {@link #unread} into the buffer, and returns their number. The layer reads its socket only after 0. */

@@ -46,6 +46,11 @@ public interface NodeReconfigurable {
         return false;
     }
 
+    /** Whether the part tries what the other parts have opened, such as a new port. Such a part is prepared after all others. */
+    default boolean triesOtherParts() {
+        return false;
+    }
+
     /**
      * Validates the values and opens the resources that they need, but puts nothing into effect. Reconfiguration
      * thread.

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.raft.KRaftConfigs;
 
 /**
  * What the cluster defaults say about one listener, with the placeholders unexpanded. Without an address, they only give
@@ -52,7 +53,7 @@ public record ClusterListener(String name, Map<String, String> parts) {
     public static void check(String key, String value) {
         String part = ListenerLayoutKeys.part(key);
         if (part.equals(PROTOCOL)) {
-            ListenerEntry.checkProtocol(value);
+            AcceptedProtocols.parse(value);
         } else if (OF_ENTRY.contains(part)) {
             boolean isRemoval = part.equals(ADDRESS) && value.equals(REMOVED);
             if (!isRemoval && !ListenerEntry.isAddress(Placeholders.SAMPLE.inAddress(part, value))) {
@@ -106,13 +107,20 @@ public record ClusterListener(String name, Map<String, String> parts) {
                 .checked());
     }
 
+    /** Returns what the cluster has decided for a listener of the controllers, or throws a {@link ConfigException}. */
+    public Optional<AcceptedProtocols> protocols() {
+        return Optional.ofNullable(parts.get(PROTOCOL)).map(AcceptedProtocols::parse);
+    }
+
     /** Returns the settings of one broker, with the listener's prefix, or throws a {@link ConfigException}. */
     Map<String, String> settingsOf(Placeholders broker) {
         Map<String, String> settings = new TreeMap<>();
         parts.forEach((part, value) -> {
             if (!OF_ENTRY.contains(part)) {
                 settings.put(
-                        new ListenerName(name).configPrefix() + part,
+                        part.equals(KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG)
+                                ? part // Kafka reads this key only without a prefix.
+                                : new ListenerName(name).configPrefix() + part,
                         part.endsWith(LOCATION) ? broker.in(part, value) : value);
             }
         });

@@ -1,6 +1,7 @@
 package io.gregor.shared.listener;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.InterBrokerKeys;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -8,9 +9,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 
-/** Finds the value of <code>{host}</code>: the host that a broker advertises to the other brokers. Immutable. */
+/** Finds the value of <code>{host}</code>: the host that a node advertises to the other nodes. Immutable. */
 final class InterBrokerHost {
 
     private InterBrokerHost() {}
@@ -23,6 +25,12 @@ final class InterBrokerHost {
      * @param beneath the node's listeners without the cluster's
      */
     static String of(NodeConfig file, Map<String, String> cluster, Map<String, String> own, ListenerLists beneath) {
+        if (!file.roles().contains(Role.BROKER)) {
+            return file.advertisedListeners(Role.CONTROLLER).stream()
+                    .findFirst()
+                    .map(Endpoint::host)
+                    .orElseGet(() -> host(Optional.empty()));
+        }
         String name = listener(file, own);
         String ofFile = file.interBrokerListener().value();
         Supplier<String> fallback = () -> host(beneath.entry(name)

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.network.ListenerName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,7 +77,7 @@ public final class ListenerLayout {
         own.remove(COPIES);
         beneathNode = ofFile.under(own);
         beneathCluster = withNode(beneathNode);
-        lists = withoutSharedPorts(file.roles().contains(Role.BROKER) ? withCluster(beneathCluster) : beneathCluster);
+        lists = withoutSharedPorts(withCluster(beneathCluster));
         expanded = withCopies();
     }
 
@@ -110,7 +111,9 @@ public final class ListenerLayout {
             String key = ListenerLayoutKeys.ofCluster(
                     name, Collections.min(listener.parts().keySet()));
             if (beneath.controllers().contains(name)) {
-                leaveOut(key, "it is a controller listener, so change it on each controller, without --cluster");
+                next = withControllers(next, listener, broker);
+            } else if (!file.roles().contains(Role.BROKER)) {
+                continue;
             } else if (listener.isDecided()) {
                 next = define(next, ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.ADDRESS), () -> {
                     Optional<ListenerEntry> entry = listener.entryOf(broker);
@@ -129,6 +132,32 @@ public final class ListenerLayout {
                     leaveOut(key, String.valueOf(invalid.getMessage()));
                 }
             }
+        }
+        return next;
+    }
+
+    /** The cluster decides the security of the controllers' listener for all nodes, because the brokers call with the same settings. */
+    private ListenerLists withControllers(ListenerLists beneath, ClusterListener listener, Placeholders node) {
+        String name = listener.name();
+        Stream.of(ListenerLayoutKeys.ADDRESS, ListenerLayoutKeys.ADVERTISED)
+                .filter(listener.parts()::containsKey)
+                .forEach(part -> leaveOut(
+                        ListenerLayoutKeys.ofCluster(name, part),
+                        "it is a controller listener, so change its address on each controller, without --cluster"));
+        ListenerLists next = beneath;
+        try {
+            AcceptedProtocols protocols = listener.protocols().orElse(null);
+            if (protocols != null) {
+                next = beneath.withProtocol(name, protocols.called().name);
+                clusterSettings.put(
+                        new ListenerName(name).configPrefix() + AcceptedProtocols.SETTING, protocols.text());
+            }
+            listener.settingsOf(node).forEach(clusterSettings::putIfAbsent);
+        } catch (ConfigException invalid) {
+            leaveOut(
+                    ListenerLayoutKeys.ofCluster(
+                            name, Collections.min(listener.parts().keySet())),
+                    String.valueOf(invalid.getMessage()));
         }
         return next;
     }

@@ -111,6 +111,11 @@ public final class ListenerLists {
                 entry.map(ListenerEntry::advertised).filter(text -> !text.isEmpty()));
     }
 
+    /** Returns a copy in which a name has this protocol. The name needs no listener. */
+    public ListenerLists withProtocol(String name, String protocol) {
+        return with(PROTOCOLS, name, Optional.of(protocol));
+    }
+
     /** Changes one list. An unset {@code advertised.listeners} stays so if its default has that entry. */
     private ListenerLists with(String key, String name, Optional<String> value) {
         Map<String, String> entries = new LinkedHashMap<>(entries(key));

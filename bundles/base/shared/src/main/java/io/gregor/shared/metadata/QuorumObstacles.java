@@ -57,18 +57,20 @@ public record QuorumObstacles(NodeConfig config, VoterSet voters) {
 
     /** Finds SCRAM between controllers. A controller learns the users from the quorum, so such controllers elect no first leader. */
     public Optional<String> scram() {
-        String key = KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG;
-        String mechanism = config.values().getString(key);
+        String mechanism = config.values().getString(KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG);
         boolean hasScram = ScramMechanism.isScram(mechanism)
                 && config.roles().contains(Role.CONTROLLER)
                 && config.listeners(Role.CONTROLLER).stream()
                         .anyMatch(own -> ListenerName.normalised(own.listener()).equals(listener())
                                 && own.securityProtocol().name().startsWith("SASL"));
-        return hasScram && voters.size() > 1
-                ? Optional.of(
-                        key + "=" + mechanism + " cannot work between controllers, which know the SCRAM users only"
-                                + " once they have a quorum: use PLAIN, or client certificates")
-                : Optional.empty();
+        return hasScram && voters.size() > 1 ? Optional.of(againstScram(mechanism)) : Optional.empty();
+    }
+
+    /** Says why the controllers cannot log in with this mechanism of SCRAM. */
+    public static String againstScram(String mechanism) {
+        return KRaftConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL_CONFIG + "=" + mechanism
+                + " cannot work between controllers, which know the SCRAM users only"
+                + " once they have a quorum: use PLAIN, or client certificates";
     }
 
     private ListenerName listener() {

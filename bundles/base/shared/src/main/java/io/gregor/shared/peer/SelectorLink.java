@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
+import javax.net.ssl.SSLException;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.message.RequestHeaderData;
 import org.apache.kafka.common.metrics.Metrics;
@@ -104,6 +105,7 @@ public final class SelectorLink implements Link {
         } while (selector.completedReceives().isEmpty()
                 && selector.disconnected().isEmpty());
         if (selector.completedReceives().isEmpty()) {
+            requireAuthenticated(); // With TLS 1.3, a client learns only now that its certificate is rejected.
             throw new IOException(
                     address() + " closed the connection: check that the node runs, that listener=" + target.listener()
                             + " is its listener for other nodes, and that its socket.request.max.bytes is at least "
@@ -137,16 +139,21 @@ public final class SelectorLink implements Link {
     private boolean awaitReady() throws IOException {
         do {
             poll();
-            ChannelState closed = selector.disconnected().get(NAME);
-            if (closed != null && closed.exception() != null) {
-                throw new IOException("cannot authenticate to " + address() + ": "
-                        + closed.exception().getMessage());
-            }
-            if (closed != null) {
+            requireAuthenticated();
+            if (selector.disconnected().containsKey(NAME)) {
                 return false;
             }
         } while (!selector.isChannelReady(NAME) || !selector.channel(NAME).isConnected());
         return true;
+    }
+
+    private void requireAuthenticated() throws IOException {
+        ChannelState closed = selector.disconnected().get(NAME);
+        if (closed != null && closed.exception() != null) {
+            throw new IOException("cannot authenticate to " + address() + ": "
+                    + closed.exception().getMessage()
+                    + (closed.exception().getCause() instanceof SSLException tls ? ": " + tls.getMessage() : ""));
+        }
     }
 
     private void poll() throws IOException {

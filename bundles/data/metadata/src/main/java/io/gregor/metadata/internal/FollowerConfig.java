@@ -3,6 +3,7 @@ package io.gregor.metadata.internal;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import io.gregor.shared.keys.InterBrokerKeys;
+import io.gregor.shared.listener.AcceptedProtocols;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -81,21 +82,21 @@ record FollowerConfig(int id, Map<String, String> values) {
                     + " replicates over it: change inter.broker.listener.name on all brokers first");
         }
         Map<String, Object> own = after.values().valuesWithPrefixOverride(listener.configPrefix());
-        if (OutgoingSettings.hasTls(next) && next != previous) {
+        if (AcceptedProtocols.hasTls(next) && next != previous) {
             requireAsHere(
                     own, SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, SslConfigs.SSL_TRUSTSTORE_CERTIFICATES_CONFIG);
             if ("required".equals(own.get(BrokerSecurityConfigs.SSL_CLIENT_AUTH_CONFIG))) {
                 requireAsHere(own, SslConfigs.SSL_KEYSTORE_LOCATION_CONFIG, SslConfigs.SSL_KEYSTORE_KEY_CONFIG);
             }
         }
-        if (OutgoingSettings.hasSasl(next)) {
+        if (AcceptedProtocols.hasSasl(next)) {
             String mechanism = values.getOrDefault(MECHANISM, SaslConfigs.DEFAULT_SASL_MECHANISM);
             if (own.get(MECHANISMS) instanceof List<?> enabled && !enabled.contains(mechanism)) {
                 throw new ConfigException("broker " + id + " logs in with " + MECHANISM + "=" + mechanism
                         + ", which listener=" + listener.value() + " would not accept: set it to one of " + enabled
                         + " on all brokers first");
             }
-            if (!OutgoingSettings.hasSasl(previous)) {
+            if (!AcceptedProtocols.hasSasl(previous)) {
                 requireAsHere(own, ListenerName.saslMechanismPrefix(mechanism) + SaslConfigs.SASL_JAAS_CONFIG);
             }
         }

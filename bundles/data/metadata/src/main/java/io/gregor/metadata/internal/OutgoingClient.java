@@ -1,5 +1,6 @@
 package io.gregor.metadata.internal;
 
+import io.gregor.shared.listener.AcceptedProtocols;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -192,6 +193,6 @@ public final class OutgoingClient extends NetworkClient {
         return new Route(
                 registered.map(endpoint -> new Node(node.id(), endpoint.host(), endpoint.port())),
                 protocol,
-                OutgoingSettings.hasSasl(protocol) ? security.login() : 0);
+                AcceptedProtocols.hasSasl(protocol) ? security.login() : 0);
     }
 }

@@ -47,17 +47,9 @@ public record OutgoingSettings(
                 target, config, listener, protocol, config.values().getString(mechanismKey));
     }
 
-    static boolean hasTls(SecurityProtocol protocol) {
-        return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
-    }
-
-    static boolean hasSasl(SecurityProtocol protocol) {
-        return protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
-    }
-
-    /** The same listener, protocol and mechanism with other stores and credentials. */
-    public OutgoingSettings with(NodeConfig next) {
-        return new OutgoingSettings(target, next, listener, protocol, mechanism);
+    /** The same listener, stores and credentials with another protocol. */
+    public OutgoingSettings with(SecurityProtocol next) {
+        return new OutgoingSettings(target, config, listener, next, mechanism);
     }
 
     /** Whether this is a TLS or SASL key of the listener. */

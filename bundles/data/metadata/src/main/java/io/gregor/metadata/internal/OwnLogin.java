@@ -1,6 +1,7 @@
 package io.gregor.metadata.internal;
 
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.listener.AcceptedProtocols;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,7 +28,7 @@ public final class OwnLogin {
     public static void check(OutgoingSettings next) {
         Map<String, Object> values = next.values();
         if (!next.config().roles().contains(next.target())
-                || !OutgoingSettings.hasSasl(next.protocol())
+                || !AcceptedProtocols.hasSasl(next.protocol())
                 || !next.mechanism().equals("PLAIN")
                 || values.get("plain." + BrokerSecurityConfigs.SASL_SERVER_CALLBACK_HANDLER_CLASS_CONFIG) != null
                 || !Objects.toString(values.get(GregorConfigs.AUTHENTICATOR_CONFIG), "")

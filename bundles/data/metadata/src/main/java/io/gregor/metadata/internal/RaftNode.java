@@ -16,6 +16,7 @@ import io.gregor.metadata.internal.role.EarlyElection;
 import io.gregor.metadata.internal.role.RaftInternals;
 import io.gregor.metadata.internal.role.RaftPacing;
 import io.gregor.shared.disk.DiskAccess;
+import io.gregor.shared.listener.AcceptedProtocols;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -197,7 +198,10 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
 
     /** A mistake that may keep this node from its quorum. */
     public Optional<String> obstacle() {
-        return member.servers().obstacle();
+        boolean hasTls = AcceptedProtocols.hasTls(security.settings().protocol());
+        return member.servers()
+                .obstacle()
+                .or(() -> hasTls ? Optional.empty() : member.servers().tlsOnly());
     }
 
     /** Another quorum of this cluster that this node has met lately. */

@@ -1,6 +1,7 @@
 package io.gregor.metadata.internal;
 
 import io.gregor.internal.node.Role;
+import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.pem.StoreStamp;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,7 +28,7 @@ final class SharedChannelBuilder {
 
     /** Reads the stores and logs in. The caller is the first holder. */
     SharedChannelBuilder(OutgoingSettings settings, SecurityProtocol protocol) {
-        values = OutgoingSettings.hasTls(protocol) ? settings.values() : Map.of();
+        values = AcceptedProtocols.hasTls(protocol) ? settings.values() : Map.of();
         seen = new AtomicReference<>(StoreStamp.of(values));
         builder = ChannelBuilders.clientChannelBuilder(
                 protocol,
@@ -55,7 +56,7 @@ final class SharedChannelBuilder {
         if (builder instanceof Reconfigurable loaded) {
             loaded.validateReconfiguration(nextValues);
         }
-        if (next.target() == Role.BROKER && OutgoingSettings.hasTls(next.protocol())) {
+        if (next.target() == Role.BROKER && AcceptedProtocols.hasTls(next.protocol())) {
             try (SslFactory trustingItself = new SslFactory(ConnectionMode.SERVER, null, true)) {
                 trustingItself.configure(nextValues);
             }

@@ -153,7 +153,8 @@ public abstract class ProcessorRace {
                 false,
                 new RefCounted<>(layer, layer::close, Runnable::run),
                 new RefCounted<>(anonymous, anonymous::close, Runnable::run),
-                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null));
+                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null),
+                null);
     }
 
     private final class Event implements OutgoingResponse {

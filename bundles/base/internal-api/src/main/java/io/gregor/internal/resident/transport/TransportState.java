@@ -43,13 +43,14 @@ public record TransportState(
     /** A listening socket, and the security of its new connections. */
     public record Listener(ServerSocketChannel socket, Channels channels) {}
 
-    /** The channel layer and the authenticator of a listener, and the services that made them. */
+    /** The channel layer and the authenticator of a listener, and the services that made them. {@code second} is null unless the listener accepts two protocols. */
     public record Channels(
             ListenerSecurity security,
             boolean isPrivileged,
             RefCounted<ChannelLayer> layer,
             RefCounted<ListenerAuthenticator> authenticator,
-            Services services) {}
+            Services services,
+            @Nullable Channels second) {}
 
     /** {@code principals} is null unless a service builds them. */
     public record Services(

@@ -114,6 +114,15 @@ public final class WrongServers {
                 .or(() -> obstacles().otherAddresses());
     }
 
+    /** Names a controller that no longer accepts plain text. Only a node that has not reached its leader asks, because the check blocks. */
+    public Optional<String> tlsOnly() {
+        return isStarting
+                ? TlsOnly.among(
+                        otherControllers(),
+                        member.config().controllerListeners().getFirst())
+                : Optional.empty();
+    }
+
     private QuorumObstacles obstacles() {
         return new QuorumObstacles(member.config(), member.voters().get());
     }

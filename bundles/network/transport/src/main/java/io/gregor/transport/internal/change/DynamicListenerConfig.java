@@ -111,7 +111,7 @@ public final class DynamicListenerConfig implements NodeReconfigurable {
     public PreparedChange prepare(ConfigChange change) {
         NodeConfig after = change.after();
         if (socketServer.role() == Role.CONTROLLER) {
-            NonReconfigurableListeners.check(change.before(), after);
+            NonReconfigurableListeners.check(change);
         } else if (socketServer.isOpen() || !change.isReplay()) {
             KRaftMetadataCache metadata = socketServer.metadata().current();
             InterBrokerMoves.check(

@@ -3,6 +3,7 @@ package io.gregor.transport.internal.change;
 import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.listener.EnabledMechanisms;
 import io.gregor.transport.internal.listener.SecurityDefaults;
 import java.util.List;
@@ -68,7 +69,9 @@ final class LockOutRules {
                     checkInterBroker(endpoint, change);
                 } else {
                     checkTls(endpoint, change);
-                    if (SecurityDefaults.hasSasl(endpoint)) {
+                    if (SecurityDefaults.hasSasl(endpoint)
+                            && AcceptedProtocols.hasSasl(
+                                    AcceptedProtocols.of(change.before()).called())) {
                         checkSasl(name, CONTROLLER_MECHANISM, change);
                     }
                 }

@@ -1,7 +1,9 @@
 package io.gregor.transport.internal.change;
 
+import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
+import io.gregor.shared.listener.AcceptedProtocols;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
@@ -9,11 +11,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ListenerName;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.raft.QuorumConfig;
 
 /**
- * Refuses those changes of a controller's listeners that other nodes would not learn. They take the name and protocol
+ * Refuses those changes of a controller's listeners that other nodes would not learn. They take the name
  * from their files, and in a static quorum the address too. Immutable.
  */
 final class NonReconfigurableListeners {
@@ -26,13 +27,16 @@ final class NonReconfigurableListeners {
      *
      * @throws ConfigException if it changes or removes a listener that other nodes rely on
      */
-    static void check(NodeConfig before, NodeConfig after) {
+    static void check(ConfigChange change) {
+        NodeConfig before = change.before();
+        NodeConfig after = change.after();
         ListenerName first = before.controllerListeners().get(0);
         if (!first.equals(after.controllerListeners().get(0))
-                || !protocol(first, before).equals(protocol(first, after))) {
-            throw new ConfigException("listener=" + first.value() + " must stay the first of controller.listener.names"
-                    + " and keep its protocol, since nodes take both from their files: " + RESTART);
+                || endpoints(first, after).findAny().isEmpty()) {
+            throw new ConfigException("listener=" + first.value() + " must stay the first of controller.listener.names,"
+                    + " since nodes take that name from their files: " + RESTART);
         }
+        AcceptedProtocols.check(change);
         InetSocketAddress voter = QuorumConfig.parseVoterConnections(new QuorumConfig(before.values()).voters())
                 .get(before.nodeId());
         for (Endpoint endpoint : before.advertisedListeners(Role.CONTROLLER)) {
@@ -46,13 +50,11 @@ final class NonReconfigurableListeners {
         }
     }
 
-    private static List<SecurityProtocol> protocol(ListenerName name, NodeConfig config) {
-        return endpoints(name, config).map(Endpoint::securityProtocol).toList();
-    }
-
     private static List<String> addresses(ListenerName name, NodeConfig config) {
+        boolean isFirst = name.equals(config.controllerListeners().getFirst());
         return endpoints(name, config)
-                .map(one -> one.securityProtocol() + "://" + Objects.toString(one.host(), "") + ":" + one.port())
+                .map(one -> (isFirst ? "" : one.securityProtocol()) + "://" + Objects.toString(one.host(), "") + ":"
+                        + one.port())
                 .toList();
     }
 

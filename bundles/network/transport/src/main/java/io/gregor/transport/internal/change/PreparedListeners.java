@@ -5,6 +5,7 @@ import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.login.LoginJudge;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.internal.node.Role;
 import io.gregor.shared.change.PreparedChanges;
 import io.gregor.transport.internal.connection.Processor;
 import io.gregor.transport.internal.connection.TransportContext;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.network.ListenerName;
 import org.jspecify.annotations.Nullable;
@@ -231,6 +233,12 @@ final class PreparedListeners implements PreparedChange {
         List<CompletableFuture<String>> draining = apply(waiting);
         transport.clients().remembered().ifPresent(clients -> clients.noteLockedOut(lockedOut));
         draining.add(CompletableFuture.completedFuture(new ListenerLogins(socketServer).revoke(revoking())));
+        if (socketServer.role() == Role.CONTROLLER) {
+            // Whoever has a connection to a controller can act as a node, so no connection outlives its protocol.
+            changes.stream()
+                    .flatMap(change -> Stream.ofNullable(change.setup().channels()))
+                    .forEach(transport.processors()::revokeOtherProtocols);
+        }
         end(leaving, removed);
         draining.addAll(drain(removed));
         return PreparedChanges.joinReports(draining, " ");

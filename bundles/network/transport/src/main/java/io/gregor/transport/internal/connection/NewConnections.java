@@ -8,6 +8,7 @@ import io.gregor.transport.internal.metrics.ConnectionTraffic;
 import io.gregor.transport.internal.metrics.NetworkCounters;
 import io.gregor.transport.internal.security.ConnectionSecurity;
 import io.gregor.transport.internal.security.ListenerChannels;
+import io.gregor.transport.internal.security.PlainLayer;
 import io.gregor.transport.internal.security.SecureChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -102,6 +103,9 @@ final class NewConnections {
                 long nowNs = transport.time().nanoseconds();
                 ClientConnection connection = open(accepted, nowNs);
                 connections.add(connection, nowNs);
+                if (!channels.accept(connection.channels().security().protocol())) {
+                    connection.revoke(); // The change of the protocol may have looked for this connection too early.
+                }
                 if (connection.channel().isReady() && connection.channel().hasAuthenticator()) {
                     connections.noteLogin(connection); // a plugin's authenticator may need no bytes
                 }
@@ -128,7 +132,7 @@ final class NewConnections {
     }
 
     private ClientConnection open(AcceptedSocket accepted, long nowNs) throws IOException {
-        ListenerChannels now = used();
+        ListenerChannels now = used(accepted.route().read());
         try {
             return open(accepted, now, nowNs);
         } catch (IOException | RuntimeException | Error e) {
@@ -138,10 +142,10 @@ final class NewConnections {
     }
 
     /** Acquires a reference to the current channels. Retries if they are replaced concurrently. */
-    private ListenerChannels used() {
-        ListenerChannels now = channels;
+    private ListenerChannels used(ByteBuffer greeting) {
+        ListenerChannels now = channels.chosenBy(greeting);
         while (!now.tryUse()) {
-            ListenerChannels next = channels;
+            ListenerChannels next = channels.chosenBy(greeting);
             if (next == now) {
                 throw new IllegalStateException(
                         "the listener's channel layer or authenticator is closed: " + now.listener());
@@ -160,8 +164,14 @@ final class NewConnections {
                 connectionId, key, transport.handshakeExecutor(now.listener()), transport.gate()::versions);
         security.facts().registerAddress(accepted.client());
         security.facts().registerRelay(accepted.route().from());
+        ByteBuffer greeting = accepted.takeGreeting();
+        if (greeting.hasRemaining()) {
+            key.unread(greeting);
+        }
         TransportLayer layer = now.layer().part().open(security.lasting());
-        passGreeting(accepted, layer, key);
+        if (greeting.hasRemaining() && !(now.layer().part() instanceof PlainLayer)) {
+            requireOwnTls(accepted, layer);
+        }
         SecureChannel channel = new SecureChannel(security, layer, now, nowNs);
         ClientConnection.Parts parts =
                 new ClientConnection.Parts(connectionId, now, accepted, key, channel, new Mailbox());
@@ -171,13 +181,8 @@ final class NewConnections {
         return connection;
     }
 
-    /** Gives the TLS layer what the acceptor has read to find the route. */
-    private void passGreeting(AcceptedSocket accepted, TransportLayer layer, DelegatingSelectionKey key)
-            throws IOException {
-        ByteBuffer greeting = accepted.takeGreeting();
-        if (!greeting.hasRemaining()) {
-            return;
-        }
+    /** The layer of a plugin would miss the bytes that the acceptor has read. */
+    private void requireOwnTls(AcceptedSocket accepted, TransportLayer layer) throws IOException {
         if (!(layer instanceof DirectSslTransportLayer)) {
             String reason =
                     GregorConfigs.RELAY_ENABLE_CONFIG + " needs Gregor's own TLS, which the listener does not have now";
@@ -187,7 +192,6 @@ final class NewConnections {
             layer.close();
             throw new IOException(reason);
         }
-        key.unread(greeting);
     }
 
     private String nextId(Socket socket, InetSocketAddress client) {

@@ -6,6 +6,7 @@ import io.gregor.internal.resident.transport.ConnectionState;
 import io.gregor.internal.transport.ConnectionControl;
 import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.TransportView.ConnectionRow;
+import io.gregor.transport.internal.security.ListenerChannels;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -59,6 +60,14 @@ public final class RoleProcessors implements ConnectionControl {
                 .toList();
         lost.forEach(ClientConnection::revoke);
         return lost.size();
+    }
+
+    /** Drains the connections of a listener whose protocol that listener no longer accepts, also those of nodes. */
+    public void revokeOtherProtocols(ListenerChannels accepted) {
+        connections()
+                .filter(connection -> connection.listener().equals(accepted.listener())
+                        && !accepted.accept(connection.channels().security().protocol()))
+                .forEach(ClientConnection::revoke);
     }
 
     /** Makes all processors check their limits and waiting connections again. */

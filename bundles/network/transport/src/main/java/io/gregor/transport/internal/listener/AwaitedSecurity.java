@@ -47,7 +47,11 @@ public final class AwaitedSecurity {
     }
 
     static boolean isUsedBy(@Nullable ListenerChannels channels) {
-        return channels != null && channels.parts().authenticatorName().isEmpty();
+        return channels != null && standsIn(channels.parts());
+    }
+
+    static boolean standsIn(SecurityParts parts) {
+        return parts.authenticatorName().isEmpty();
     }
 
     /**

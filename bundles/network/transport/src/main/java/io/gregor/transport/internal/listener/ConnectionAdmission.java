@@ -161,8 +161,13 @@ final class ConnectionAdmission {
         ListenerSettings settings = to.settings().get();
         boolean isOfProxy = settings.proxies().contain(peer.getAddress());
         ConnectionRouter router = settings.isRelayed() ? transport.relayed().router() : null;
-        if (isOfProxy || router != null) {
-            waiting.add(to, socket, new Preamble(to.listener(), peer, isOfProxy, router), time.nanoseconds());
+        boolean hasTwoProtocols = settings.secondProtocol().isPresent();
+        if (isOfProxy || router != null || hasTwoProtocols) {
+            waiting.add(
+                    to,
+                    socket,
+                    new Preamble(to.listener(), peer, isOfProxy, router, hasTwoProtocols),
+                    time.nanoseconds());
             return null;
         }
         return admit(to, socket, Route.direct(peer));

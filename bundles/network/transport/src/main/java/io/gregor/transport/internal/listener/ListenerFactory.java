@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.Endpoint;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
 
 /** Creates the listeners of a role: binds their ports and creates their channels and processors. Shared: any thread. */
 public final class ListenerFactory {
@@ -119,7 +122,36 @@ public final class ListenerFactory {
 
     /** Creates the channel layer and the authenticator of a listener from these services. */
     public ListenerChannels channels(Endpoint configured, ListenerSettings settings, SecurityParts parts) {
-        ListenerSecurity effective = parts.applyTo(settings.security());
+        SecurityProtocol other = settings.secondProtocol()
+                .filter(_ -> !AwaitedSecurity.standsIn(parts))
+                .orElse(null);
+        if (other == null) {
+            return channels(settings.security(), parts, null);
+        }
+        if (!settings.channelLayer().isEmpty()) {
+            throw new ConfigException(ListeningSocket.configured(configured)
+                    + " has the channel layer of a plugin, so its first byte tells no protocol: use a second listener");
+        }
+        ListenerChannels second = channels(
+                new ListenerSecurity(
+                        settings.security().listener(),
+                        other,
+                        settings.security().settings()),
+                security.of(other, settings)
+                        .orElseThrow(() -> new ConfigException(ListeningSocket.configured(configured) + " needs "
+                                + security.missing(other, settings) + ", but no bundle provides it")),
+                null);
+        try {
+            return channels(settings.security(), parts, second);
+        } catch (RuntimeException | LinkageError refused) {
+            second.retire();
+            throw refused;
+        }
+    }
+
+    private ListenerChannels channels(
+            ListenerSecurity configured, SecurityParts parts, @Nullable ListenerChannels second) {
+        ListenerSecurity effective = parts.applyTo(configured);
         ChannelLayer layer = parts.layers().forListener(effective);
         ListenerAuthenticator authenticator;
         try {
@@ -135,10 +167,11 @@ public final class ListenerFactory {
         HandshakeExecutor executor = transport.handshakeExecutor(effective.listener());
         return new ListenerChannels(
                 effective,
-                role == Role.CONTROLLER || isInterBroker(settings.security()),
+                role == Role.CONTROLLER || isInterBroker(configured),
                 new RefCounted<>(layer, () -> close(counts, layer, layer::close), executor),
                 new RefCounted<>(authenticator, () -> close(counts, authenticator, authenticator::close), executor),
-                parts);
+                parts,
+                second);
     }
 
     private static void close(SecurityBundles counts, Object part, Runnable close) {

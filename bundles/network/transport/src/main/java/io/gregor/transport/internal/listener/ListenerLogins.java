@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.Timer;
 import org.apache.kafka.image.ClusterImage;
@@ -122,9 +123,13 @@ public final class ListenerLogins implements KnownClients {
         }
     }
 
+    /** A node with a protocol that ends does not count. The command that ends a protocol has tried each node, except those that it was told to skip. */
     private List<KnownClient> nodesLockedOutBy(Function<String, LoginJudge> next) {
         return lockedOutBy(next, Set.of()).stream()
                 .filter(one -> one.client().node().isPresent())
+                .filter(one -> !(next.apply(one.login().listener()) instanceof Entrance coming)
+                        || coming.channels()
+                                .accept(SecurityProtocol.forName(one.login().protocol())))
                 .toList();
     }
 

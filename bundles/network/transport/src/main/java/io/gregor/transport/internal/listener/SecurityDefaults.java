@@ -1,6 +1,7 @@
 package io.gregor.transport.internal.listener;
 
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.listener.AcceptedProtocols;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.network.ListenerName;
@@ -34,8 +35,7 @@ public final class SecurityDefaults {
     }
 
     public static boolean hasSasl(Endpoint endpoint) {
-        SecurityProtocol protocol = endpoint.securityProtocol();
-        return protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
+        return AcceptedProtocols.hasSasl(endpoint.securityProtocol());
     }
 
     private static boolean isUsed(Endpoint endpoint, String key) {

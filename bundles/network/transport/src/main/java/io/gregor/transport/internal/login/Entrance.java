@@ -38,6 +38,16 @@ public record Entrance(
 
     @Override
     public Optional<LockOut> judge(Login login, long nowMs) {
+        return ofSecondProtocol(login).orElse(this).judgeHere(login, nowMs);
+    }
+
+    private Optional<Entrance> ofSecondProtocol(Login login) {
+        return Optional.ofNullable(channels.second())
+                .filter(second -> second.security().protocol().name.equals(login.protocol()))
+                .map(second -> of(port, second));
+    }
+
+    private Optional<LockOut> judgeHere(Login login, long nowMs) {
         String protocol = channels.security().protocol().name;
         if (!LoginReader.plugins(channels).equals(login.plugins())) {
             return LockOut.possible("it has another channel layer or authenticator");
@@ -63,6 +73,10 @@ public record Entrance(
 
     @Override
     public boolean revokes(Login login, long nowMs) {
+        return ofSecondProtocol(login).orElse(this).revokesHere(login, nowMs);
+    }
+
+    private boolean revokesHere(Login login, long nowMs) {
         String protocol = channels.security().protocol().name;
         String authenticator =
                 Objects.toString(channels.security().settings().get(GregorConfigs.AUTHENTICATOR_CONFIG), "");

@@ -4,25 +4,34 @@ import io.gregor.internal.transport.ConnectionRouter;
 import io.gregor.internal.transport.ConnectionRouter.Greeting;
 import io.gregor.internal.transport.ConnectionRouter.Route;
 import io.gregor.shared.keys.GregorConfigs;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What tells the {@link Route} of a connection before it is served: the PROXY header of a load balancer, and then the greeting on a
- * listener that relays. Owned by the acceptor thread.
+ * listener that relays, or the first byte on a listener with two protocols. Owned by the acceptor thread.
  */
 public final class Preamble {
     private final String listener;
     private final @Nullable ConnectionRouter router;
+    private final boolean hasTwoProtocols;
     private InetSocketAddress client;
     private @Nullable ProxyHeader header;
     private @Nullable Greeting greeting;
 
     /** The router is null unless the listener relays. */
-    public Preamble(String listener, InetSocketAddress peer, boolean isOfProxy, @Nullable ConnectionRouter router) {
+    public Preamble(
+            String listener,
+            InetSocketAddress peer,
+            boolean isOfProxy,
+            @Nullable ConnectionRouter router,
+            boolean hasTwoProtocols) {
+        this.hasTwoProtocols = hasTwoProtocols;
         this.listener = listener;
         this.router = router;
         this.client = peer;
@@ -39,12 +48,22 @@ public final class Preamble {
             return null;
         }
         if (router == null) {
-            return Route.direct(client);
+            return hasTwoProtocols ? readFirstByte(socket) : Route.direct(client);
         }
         if (greeting == null) {
             greeting = router.greeting(listener, client, false);
         }
         return greeting.read(socket);
+    }
+
+    private @Nullable Route readFirstByte(ByteChannel socket) throws IOException {
+        ByteBuffer first = ByteBuffer.allocate(1);
+        if (socket.read(first) < 0) {
+            throw new EOFException();
+        }
+        return first.hasRemaining()
+                ? null
+                : new Route(client, ConnectionRouter.NO_BROKER, ConnectionRouter.NO_BROKER, first.flip());
     }
 
     /** A broker may have an address in the range of the load balancers, and its relay sends no PROXY header. */

@@ -51,7 +51,7 @@ public record CertificateUse(
                     + ", which its certificate does not name";
             if (cutsBrokersOff() && !before.cutsBrokersOff()) {
                 throw new ConfigException(
-                        "the inter-broker " + fault
+                        (isOfControllers() ? "the controllers' " : "the inter-broker ") + fault
                                 + ", so the brokers would reject it: use a certificate with that name, or advertise a name that it has");
             }
             if (!host.equals(before.uncoveredHost())) {
@@ -87,10 +87,10 @@ public record CertificateUse(
         return presented == null ? List.of() : presented.certificates();
     }
 
-    /** Returns the host that a broker advertises for the listener, if no certificate names it. */
+    /** Returns the host that this node advertises for the listener, if no certificate names it. */
     private Optional<String> uncoveredHost() {
         List<X509Certificate> all = certificates();
-        return config.advertisedListeners(Role.BROKER).stream()
+        return config.advertisedListeners(isOfControllers() ? Role.CONTROLLER : Role.BROKER).stream()
                 .filter(one -> one.listener().equals(listener) && !Utils.isBlank(one.host()))
                 .map(Endpoint::host)
                 .filter(host -> !all.isEmpty() && all.stream().noneMatch(one -> HostNames.fit(one, host)))
@@ -101,8 +101,13 @@ public record CertificateUse(
     private boolean cutsBrokersOff() {
         return presented != null
                 && presented.verifiesHostNames()
-                && config.interBrokerListener().value().equals(listener)
                 && uncoveredHost().isPresent()
-                && TrustedProxies.isReachedDirectly(config);
+                && (isOfControllers()
+                        || (config.interBrokerListener().value().equals(listener)
+                                && TrustedProxies.isReachedDirectly(config)));
+    }
+
+    private boolean isOfControllers() {
+        return config.controllerListeners().getFirst().value().equals(listener);
     }
 }

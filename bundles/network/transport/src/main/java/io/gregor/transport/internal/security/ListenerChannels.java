@@ -5,7 +5,12 @@ import io.gregor.api.security.ListenerAuthenticator;
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.internal.resident.transport.RefCounted;
 import io.gregor.internal.resident.transport.TransportState;
+import io.gregor.shared.listener.AcceptedProtocols;
+import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The channel layer and the authenticator for a listener's new connections, like Kafka's {@code ChannelBuilder}.
@@ -16,13 +21,32 @@ import org.apache.kafka.common.network.ListenerName;
  * @param layer puts the channel layer onto a socket
  * @param authenticator authenticates the client
  * @param parts the services that created both
+ * @param second the channels of the listener's {@link ListenerSettings#secondProtocol}; usually null
  */
 public record ListenerChannels(
         ListenerSecurity security,
         boolean isPrivileged,
         RefCounted<ChannelLayer> layer,
         RefCounted<ListenerAuthenticator> authenticator,
-        SecurityParts parts) {
+        SecurityParts parts,
+        @Nullable ListenerChannels second) {
+    /** Each connection with TLS begins with this byte. As the first byte of a frame, it would mean a size of 336 MiB or more. */
+    private static final byte TLS_HANDSHAKE = 0x16;
+
+    /** Returns the channels for a client that has sent these first bytes. */
+    public ListenerChannels chosenBy(ByteBuffer greeting) {
+        boolean isOfSecond = second != null
+                && greeting.hasRemaining()
+                && (greeting.get(greeting.position()) == TLS_HANDSHAKE)
+                        != AcceptedProtocols.hasTls(security.protocol());
+        return second != null && isOfSecond ? second : this;
+    }
+
+    /** Whether new connections may have this protocol. */
+    public boolean accept(SecurityProtocol protocol) {
+        return security.protocol() == protocol || (second != null && second.accept(protocol));
+    }
+
     public ListenerName listener() {
         return security.listener();
     }
@@ -49,6 +73,7 @@ public record ListenerChannels(
     public void retire() {
         authenticator.retire();
         layer.retire(ChannelLayer::retire);
+        Optional.ofNullable(second).ifPresent(ListenerChannels::retire);
     }
 
     /** Whether a connection may re-authenticate with the other's authenticator. */
@@ -64,7 +89,8 @@ public record ListenerChannels(
                 left.isPrivileged(),
                 left.layer(),
                 left.authenticator(),
-                new SecurityParts(by.layers(), by.authenticators(), by.authenticatorName(), by.principals()));
+                new SecurityParts(by.layers(), by.authenticators(), by.authenticatorName(), by.principals()),
+                Optional.ofNullable(left.second()).map(ListenerChannels::of).orElse(null));
     }
 
     /** The form in which a successor takes them. */
@@ -75,6 +101,7 @@ public record ListenerChannels(
                 layer,
                 authenticator,
                 new TransportState.Services(
-                        parts.layers(), parts.authenticators(), parts.authenticatorName(), parts.principals()));
+                        parts.layers(), parts.authenticators(), parts.authenticatorName(), parts.principals()),
+                second == null ? null : second.state());
     }
 }

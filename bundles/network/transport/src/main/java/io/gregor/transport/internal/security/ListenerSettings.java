@@ -2,12 +2,14 @@ package io.gregor.transport.internal.security;
 
 import io.gregor.api.security.ListenerSecurity;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.network.AddressRanges;
 import io.gregor.shared.network.RelayRules;
 import io.gregor.shared.network.TrustedProxies;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
@@ -46,6 +48,11 @@ public record ListenerSettings(
         return RelayRules.isOn(security.settings().get(GregorConfigs.RELAY_ENABLE_CONFIG));
     }
 
+    /** Returns the protocol that the controllers' listener accepts besides its own, while the cluster moves between the two. */
+    public Optional<SecurityProtocol> secondProtocol() {
+        return AcceptedProtocols.second(security.settings().get(AcceptedProtocols.SETTING), security.protocol());
+    }
+
     public ListenerSettings withNetworkThreads(int count) {
         return new ListenerSettings(
                 security, count, channelLayer, authenticator, hasPrincipalBuilder, isDrainedOnChange, proxies);
@@ -63,7 +70,14 @@ public record ListenerSettings(
         });
         values.originalsWithPrefix(prefix).forEach(settings::put);
         settings.putAll(typed(values, prefix));
-        if (endpoint.securityProtocol() == SecurityProtocol.SASL_SSL) {
+        if (!values.controllerListenerNames().contains(name.value())) {
+            settings.remove(AcceptedProtocols.SETTING);
+        }
+        SecurityProtocol own = endpoint.securityProtocol();
+        if (own == SecurityProtocol.SASL_SSL
+                || AcceptedProtocols.second(settings.get(AcceptedProtocols.SETTING), own)
+                                .orElse(own)
+                        == SecurityProtocol.SASL_SSL) {
             ignoreNodeClientAuth(settings, values.originals().containsKey(prefix + CLIENT_AUTH), name);
         }
         return new ListenerSettings(

@@ -3,10 +3,12 @@ package io.gregor.transport.internal.change;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gregor.internal.change.ConfigChange;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.testing.FakeNodeConfig;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,8 +26,7 @@ class NonReconfigurableListenersTest {
     void anotherControllerListenerMayChange() {
         NodeConfig after = config("PLAINTEXT://h:9092,CONTROLLER://h:9093,SECOND://h:9099");
 
-        assertThatCode(() -> NonReconfigurableListeners.check(config(BEFORE), after))
-                .doesNotThrowAnyException();
+        assertThatCode(() -> check(config(BEFORE), after)).doesNotThrowAnyException();
     }
 
     @Test
@@ -34,7 +35,7 @@ class NonReconfigurableListenersTest {
         NodeConfig after =
                 config("PLAINTEXT://h:9092,CONTROLLER://h:9098,SECOND://h:9095", "controller.quorum.voters", "");
 
-        assertThatCode(() -> NonReconfigurableListeners.check(before, after)).doesNotThrowAnyException();
+        assertThatCode(() -> check(before, after)).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -49,13 +50,18 @@ class NonReconfigurableListenersTest {
         NodeConfig before = config(BEFORE, "controller.quorum.voters", "");
         NodeConfig after = config(BEFORE, "controller.quorum.voters", "", key, value);
 
-        assertThatThrownBy(() -> NonReconfigurableListeners.check(before, after))
+        assertThatThrownBy(() -> check(before, after))
                 .isInstanceOf(ConfigException.class)
-                .hasMessageContaining("first of controller.listener.names");
+                .hasMessageMatching(
+                        "listener=CONTROLLER must (stay the first of controller.listener.names|keep protocol=PLAINTEXT).*");
+    }
+
+    private static void check(NodeConfig before, NodeConfig after) {
+        NonReconfigurableListeners.check(new ConfigChange(before, after, Set.of(), false));
     }
 
     private static void refuses(NodeConfig after, String reason) {
-        assertThatThrownBy(() -> NonReconfigurableListeners.check(config(BEFORE), after))
+        assertThatThrownBy(() -> check(config(BEFORE), after))
                 .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(reason);
     }

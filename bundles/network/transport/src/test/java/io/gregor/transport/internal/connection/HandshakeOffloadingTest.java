@@ -145,7 +145,8 @@ class HandshakeOffloadingTest {
                 false,
                 new RefCounted<>(layer, layer::close, executor),
                 new RefCounted<>(anonymous, anonymous::close, executor),
-                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null));
+                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null),
+                null);
         transport.intake().fill(new FrameIntake() {
             @Override
             public FrameResult take(Connection connection, ByteBuffer frame, long nowNs, Runnable onRelease) {

@@ -170,7 +170,8 @@ abstract class InlineFixture {
                 false,
                 new RefCounted<>(layer, layer::close, Runnable::run),
                 new RefCounted<>(anonymous, anonymous::close, Runnable::run),
-                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null));
+                new SecurityParts(ignored -> layer, ignored -> anonymous, "none", null),
+                null);
         transport.intake().fill(new Echo());
         server = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
     }

@@ -26,11 +26,11 @@ class WaitingSocketsTest {
             WaitingSockets waiting = new WaitingSockets(selector, (one, reason) -> reasons.add(reason));
             InetSocketAddress peer = (InetSocketAddress) proxy.getLocalAddress();
             for (int i = 0; i < WaitingSockets.MAX_WAITING; i++) {
-                waiting.add(null, socket, new Preamble("LB", peer, true, null), 0);
+                waiting.add(null, socket, new Preamble("LB", peer, true, null, false), 0);
             }
             waiting.closeDue(WaitingSockets.LIMIT_NS - 1, false);
             assertThat(reasons).isEmpty();
-            waiting.add(null, socket, new Preamble("LB", peer, true, null), 1);
+            waiting.add(null, socket, new Preamble("LB", peer, true, null, false), 1);
             assertThat(reasons).as("the oldest makes room").hasSize(1);
             waiting.closeDue(WaitingSockets.CROWDED_LIMIT_NS, true);
             assertThat(reasons).hasSize(WaitingSockets.MAX_WAITING).allMatch(reason -> reason.contains("is late"));

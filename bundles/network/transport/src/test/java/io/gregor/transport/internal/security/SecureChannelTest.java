@@ -326,7 +326,8 @@ class SecureChannelTest {
                 false,
                 new RefCounted<>(connected -> layer, () -> closed.add("layer of " + name), Runnable::run),
                 new RefCounted<>(authenticator, () -> closed.add("authenticator of " + name), Runnable::run),
-                parts);
+                parts,
+                null);
         made.tryUse();
         return made;
     }

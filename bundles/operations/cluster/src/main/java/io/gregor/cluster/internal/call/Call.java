@@ -22,6 +22,9 @@ record Call(
     /** The operation that returns a nonce. */
     static final String NONCE = "nonce";
 
+    /** The operation that returns the principal of the caller's connection. */
+    static final String PRINCIPAL = "principal";
+
     static Call of(NodeIdentity caller, int targetId, String operation, byte[] payload) {
         return new Call(caller.clusterId(), targetId, caller.nodeId(), operation, "", "", ByteBuffer.wrap(payload));
     }

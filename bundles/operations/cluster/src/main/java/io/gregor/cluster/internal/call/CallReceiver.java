@@ -49,6 +49,10 @@ public record CallReceiver(NodeIdentity self, ClusterSecret secret, Operations o
             return;
         }
         request.releaseBody();
+        if (call.operation().equals(Call.PRINCIPAL)) {
+            request.respondBytes(Reply.done(Utils.utf8(who.principal.toString())));
+            return;
+        }
         var _ = start(call, operation -> check(operation, call, who, authorization))
                 .thenApply(Reply::done)
                 .whenComplete((reply, fault) -> {

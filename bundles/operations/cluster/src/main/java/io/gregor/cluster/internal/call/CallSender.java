@@ -45,6 +45,11 @@ public record CallSender(CallReceiver local, Connector connector) {
         return outcome;
     }
 
+    /** Returns the principal that a node sees on a connection. Blocks. */
+    public String principal(int nodeId, Link link) throws IOException {
+        return Utils.utf8(exchange(link, Call.of(local.self(), nodeId, Call.PRINCIPAL, new byte[0])));
+    }
+
     private byte[] exchange(Call call, Duration timeout, boolean withSecret) {
         Iterator<Password> secrets = withSecret ? local.secret().require().iterator() : Collections.emptyIterator();
         try (Link link = connector.open(call.targetId(), timeout)) {

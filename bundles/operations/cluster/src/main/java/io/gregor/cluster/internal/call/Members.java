@@ -50,17 +50,21 @@ public record Members(ClusterImage cluster, NodeConfig config) {
         if (controller != null
                 && takesRequest.test(controller)
                 && (broker == null || broker.fenced() || !reachesBrokers)) {
-            return new Route(
-                    Role.CONTROLLER,
-                    endpoint(
-                            id,
-                            controller.listeners(),
-                            config.controllerListeners().get(0)));
+            return new Route(Role.CONTROLLER, ofController(id));
         }
         if (broker == null || !reachesBrokers) {
             throw unsupported(id, "a controller cannot call brokers: run the command on a broker");
         }
         return new Route(Role.BROKER, endpoint(id, broker.listeners(), config.interBrokerListener()));
+    }
+
+    /** Returns the listener at which the nodes call this controller. */
+    public Endpoint ofController(int id) {
+        ControllerRegistration controller = cluster.controllers().get(id);
+        return endpoint(
+                id,
+                controller == null ? Map.of() : controller.listeners(),
+                config.controllerListeners().getFirst());
     }
 
     /** Like {@link #route(int)}, for a request that Kafka takes too. */

@@ -89,8 +89,10 @@ final class FileReload {
         before = changes.before(live);
         after = changes.after(live);
         changes.overridden().forEach(key -> overridden.put(key, "--override"));
-        live.stream().filter(this::isDynamic).forEach(key -> overridden.put(key, "a dynamic value"));
         Settings next = changes.except(kept);
+        live.stream()
+                .filter(key -> isDynamic(key) && !repeatsStoredValue(key, next))
+                .forEach(key -> overridden.put(key, "a dynamic value"));
         NodeConfig parsed = ConfigParser.readAgain(next, values.current().home());
         file = parsed;
         noteHiddenListeners(values.layout().withFile(parsed));
@@ -103,6 +105,12 @@ final class FileReload {
         hidden.retainAll(next.ofFile().differing(next.lists()));
         hidden.removeIf(name -> next.source(name) == ListenerLayout.Source.LIST);
         hidden.forEach(name -> overridden.put("listener=" + name, "a dynamic value"));
+    }
+
+    /** Whether the file says what is in effect already, as it does after an operator has copied the lines of a listener into that file. */
+    private boolean repeatsStoredValue(String key, Settings next) {
+        String stored = values.layout().expanded().get(key);
+        return stored != null && stored.equals(next.typedValues().get(key));
     }
 
     /** Whether a stored value overrides the key. The lists that the node stores as copies do not. */

@@ -32,8 +32,20 @@ final class LayoutRules {
         } else if (isBroker) {
             set.keySet().forEach(key -> checkNotHidden(change.after(), key));
             set.keySet().stream()
-                    .filter(ListenerLayoutKeys::isOfCluster)
+                    .filter(key -> ListenerLayoutKeys.isOfCluster(key)
+                            && !change.after().lists().controllers().contains(ListenerLayoutKeys.listener(key)))
                     .forEach(key -> checkUsed(change.after(), key));
+        }
+        change.after().lists().controllers().forEach(name -> checkProtocolStays(change, name));
+    }
+
+    /** This node does not know the files of the other nodes, and a node with an old file would serve plain text again. */
+    private static void checkProtocolStays(LayoutChange change, String name) {
+        String key = ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.PROTOCOL);
+        String stored = change.before().cluster().getOrDefault(key, "");
+        if (stored.matches("SSL|SASL_\\w+") && !change.after().cluster().containsKey(key)) {
+            throw new ConfigException("key=" + key + " cannot be deleted, because it keeps a node with an old file from"
+                    + " serving plain text: change it with listener:set " + name + " protocol=PROTOCOL --cluster");
         }
     }
 

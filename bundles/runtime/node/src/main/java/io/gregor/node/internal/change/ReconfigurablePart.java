@@ -79,6 +79,10 @@ final class ReconfigurablePart {
         return part.takesFromFile(key);
     }
 
+    boolean triesOtherParts() {
+        return part.triesOtherParts();
+    }
+
     StoredValues committed() {
         return committed;
     }

@@ -76,8 +76,10 @@ final class ReconfigurableParts {
      * @param set the keys that are set, even if to their current value
      */
     PreparedParts prepare(StoredValues applied, UnaryOperator<StoredValues> change, Set<String> set) {
-        List<ReconfigurablePart> asked =
-                parts.stream().filter(part -> !part.isBehind(applied)).toList();
+        List<ReconfigurablePart> asked = parts.stream()
+                .filter(part -> !part.isBehind(applied))
+                .sorted(Comparator.comparing(ReconfigurablePart::triesOtherParts))
+                .toList();
         return new PreparedParts(
                 PreparedChanges.prepareAll(asked, part -> part.prepare(change.apply(part.committed()), set, false)));
     }

@@ -96,6 +96,9 @@ final class RememberedValues {
     }
 
     private boolean isSecurityOf(ListenerName listener, String key) {
+        if (key.startsWith(ListenerLayoutKeys.ofCluster(listener.value(), ""))) {
+            return true;
+        }
         String prefix = listener.configPrefix();
         if (start.values().effectiveListenerSecurityProtocolMap().get(listener) != SecurityProtocol.PLAINTEXT) {
             return Stream.of(prefix, "ssl.", "sasl.").anyMatch(key::startsWith);

@@ -3,9 +3,13 @@ package io.gregor.shell.internal.listener;
 import static org.apache.kafka.network.SocketServerConfigs.ADVERTISED_LISTENERS_CONFIG;
 import static org.apache.kafka.network.SocketServerConfigs.LISTENERS_CONFIG;
 
+import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.cluster.Peers;
 import io.gregor.internal.node.NodeConfig;
+import io.gregor.shared.keys.ListenerLayoutKeys;
+import io.gregor.shared.listener.AcceptedProtocols;
+import io.gregor.shared.listener.ClusterListener;
 import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shared.listener.ListenerLayout;
 import io.gregor.shared.listener.ListenerLists;
@@ -15,6 +19,7 @@ import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.config.ListenerChanges;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.rollout.TrialTerms;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,16 +41,55 @@ public final class ListenerCluster implements ListenerChanges {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable Peers peers;
 
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable LiveConfig live;
+
     @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable KRaftMetadataCache metadata;
 
-    /** Returns the brokers for one command, without those of its {@code --skip}. Over HTTP, progress would come too late. */
+    /** Returns the brokers for one command, without those of its {@code --skip}. */
     public ListenerBrokers brokers(Invocation call) {
         return new ListenerBrokers(
                 LateServices.require(peers, "brokers cannot be asked"),
                 GregorNodes.otherBrokers(registered()),
                 TrialTerms.skipped(call),
-                call.caller().isOwnUser() ? call.console() : Invocation.nowhere());
+                progress(call));
+    }
+
+    /** Refuses a rollback to release 0.5 until the files secure the controllers' listener, because that release would not follow the cluster defaults. */
+    public void requireFiles(Invocation call) {
+        LiveConfig settings = live;
+        if (settings == null) {
+            return;
+        }
+        String name = settings.current().controllerListeners().getFirst().value();
+        ClusterListener stored = ClusterListener.of(name, settings.stored(Scope.CLUSTER));
+        if (stored.parts().isEmpty()) {
+            return;
+        }
+        List<Integer> outdated = nodes(call).withOutdatedFiles(call.has("--cluster"));
+        boolean isMoving =
+                stored.protocols().filter(AcceptedProtocols::isMoving).isPresent();
+        if (isMoving || !outdated.isEmpty()) {
+            throw Replies.refusal("release 0.5 takes the security of listener=" + name + " from the files, and "
+                    + (isMoving ? "its change is not finished" : "those of nodes=" + outdated + " lack it")
+                    + "; run listener:set " + name + " protocol="
+                    + AcceptedProtocols.of(settings.current()).called() + " --cluster, which prints the lines");
+        }
+    }
+
+    /** Returns all nodes for one command, without those of its {@code --skip}. */
+    ListenerNodes nodes(Invocation call) {
+        return new ListenerNodes(
+                LateServices.require(peers, "nodes cannot be asked"),
+                GregorNodes.earlier(registered()),
+                TrialTerms.skipped(call),
+                progress(call));
+    }
+
+    /** Over HTTP, progress would come too late. */
+    static PrintStream progress(Invocation call) {
+        return call.caller().isOwnUser() ? call.console() : Invocation.nowhere();
     }
 
     @Override
@@ -54,7 +98,18 @@ public final class ListenerCluster implements ListenerChanges {
             Map<String, @Nullable String> first,
             Map<String, @Nullable String> last,
             Supplier<Details> change) {
-        return brokers(call).change(first, last, call.has("--dry-run"), change);
+        String name = LateServices.require(live, "settings cannot be changed")
+                .current()
+                .controllerListeners()
+                .getFirst()
+                .value();
+        if (last.containsKey(ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.PROTOCOL))) {
+            throw Replies.refusal("the protocol of the controllers changes only in steps: run listener:set " + name
+                    + " protocol=PROTOCOL --cluster");
+        }
+        return ClusterListener.names(last.keySet()).contains(name)
+                ? nodes(call).change(last, call.has("--dry-run"), change)
+                : brokers(call).change(first, last, call.has("--dry-run"), change);
     }
 
     @Override

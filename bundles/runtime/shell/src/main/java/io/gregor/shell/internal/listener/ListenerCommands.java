@@ -11,13 +11,16 @@ import io.gregor.shell.internal.command.CommandSet;
 import io.gregor.shell.internal.command.Invocation;
 import io.gregor.shell.internal.command.UsageException;
 import io.gregor.shell.internal.config.ChangeSubmitter;
+import io.gregor.shell.internal.config.CheckedChanges;
 import io.gregor.shell.internal.config.ConfigEdit;
 import io.gregor.shell.internal.config.ListenerChanges;
 import io.gregor.shell.internal.config.ListenerKeys;
+import io.gregor.shell.internal.login.LockOutWarnings;
 import io.gregor.shell.internal.output.Address;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Table;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.kafka.common.network.ListenerName;
+import org.apache.kafka.common.utils.Time;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -39,13 +43,18 @@ public final class ListenerCommands implements CommandSet {
 
     private final ChangeSubmitter changes;
     private final ListenerCluster cluster;
+    private final LockOutWarnings lockOuts;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<Map.Entry<Map<String, Object>, TransportView>> transports = List.of();
 
     /** Called by Declarative Services. */
     @Activate
-    public ListenerCommands(@Reference ChangeSubmitter changes, @Reference ListenerCluster cluster) {
+    public ListenerCommands(
+            @Reference ChangeSubmitter changes,
+            @Reference ListenerCluster cluster,
+            @Reference LockOutWarnings lockOuts) {
+        this.lockOuts = lockOuts;
         this.cluster = cluster;
         this.changes = changes;
     }
@@ -175,13 +184,15 @@ public final class ListenerCommands implements CommandSet {
                 "NAME: the listener",
                 "KEY=VALUE...: port=N, host=HOST, address=HOST:PORT, advertised=HOST:PORT, protocol=P, or a"
                         + " setting of the listener",
-                "[--cluster]: changes it on all brokers",
+                "[--cluster]: changes it on all brokers, or the security of the controllers' listener on all nodes",
                 ListenerChanges.SKIP,
                 ChangeSubmitter.STEPWISE + "listener:set EXTERNAL num.network.threads=16 --stepwise",
                 "[--dry-run]: validates the change without applying it"
             },
             example = "listener:set EXTERNAL max.connections=1000",
-            details = "For the keys that it takes, see docs/reference/shell.md#changing-a-listener.",
+            details = """
+                    For the keys that it takes, see docs/reference/shell.md#changing-a-listener.
+                    `listener:set CONTROLLER protocol=SSL … --cluster` moves the quorum to TLS; see docs/operate/controllers.md.""",
             console = Need.ALTER_CONFIGS,
             httpOptions = {"--dry-run", "--cluster", "--skip", "--stepwise"},
             auditedWords = 1)
@@ -189,7 +200,13 @@ public final class ListenerCommands implements CommandSet {
     public Details set(Invocation call) {
         Map<String, String> pairs = call.pairs(call.from(1));
         if (ListenerChanges.isForCluster(call)) {
-            return changes.apply(call, ofCluster(call).change(pairs));
+            return changes.live()
+                            .current()
+                            .controllerListeners()
+                            .getFirst()
+                            .equals(ListenerName.normalised(call.word(0)))
+                    ? setForControllers(call, new ControllerListenerEdit(changes.current(), call.word(0), pairs))
+                    : changes.apply(call, ofCluster(call).change(pairs));
         }
         ConfigEdit edit = ofNode(call).change(pairs);
         String name = call.word(0).toUpperCase(Locale.ROOT);
@@ -201,6 +218,27 @@ public final class ListenerCommands implements CommandSet {
                                 ? List.of("listener=" + name
                                         + " belongs to the cluster, and without --cluster only this broker changes")
                                 : List.of());
+    }
+
+    private Details setForControllers(Invocation call, ControllerListenerEdit edit) {
+        if (edit.target().isEmpty()) {
+            return changes.apply(call, edit.settings());
+        }
+        CheckedChanges.of(
+                call.caller(),
+                edit.settings().set(edit.protocolKey(), edit.target().get().name),
+                true);
+        PrintStream console = ListenerCluster.progress(call);
+        ProtocolMove move = new ProtocolMove(
+                edit,
+                cluster.nodes(call),
+                values -> changes.changeCluster(call.caller(), values, Map.of(), false),
+                line -> {
+                    console.println(line);
+                    console.flush();
+                },
+                Time.SYSTEM);
+        return lockOuts.addTo(move.run(call.has("--dry-run")), call.caller());
     }
 
     private ListenerEdit ofNode(Invocation call) {

@@ -97,6 +97,12 @@ public final class ListenerEdit {
      */
     public ConfigEdit change(Map<String, String> pairs) {
         ListenerEntry next = words.changed(existing(), pairs);
+        if (pairs.containsKey(ListenerLayoutKeys.PROTOCOL)
+                && layout.lists().controllers().indexOf(name) == 0
+                && !layout.lists().protocol(name).equals(Optional.of(next.protocol()))) {
+            throw new IllegalArgumentException("listener=" + name
+                    + " must have the same protocol on all nodes: add --cluster, and run it on a broker");
+        }
         if (!next.equals(existing())) {
             want(Optional.of(next));
         }

@@ -19,7 +19,6 @@ import io.gregor.shared.payload.JsonPayload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
-import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.common.utils.Timer;
 import org.jspecify.annotations.Nullable;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -42,8 +39,6 @@ public final class ListenerOperation implements PeerOperation {
 
     /** How long a step may wait. A preparation ends by itself after this time, because its caller may have died. */
     static final Duration LIMIT = Duration.ofSeconds(15);
-
-    private static final long POLL_MS = 10;
 
     /** A preparation, which lasts until {@code release} completes. */
     private record Rehearsal(CompletableFuture<ApiError> release, CompletableFuture<Outcome> outcome) {}
@@ -174,33 +169,12 @@ public final class ListenerOperation implements PeerOperation {
             return new ListenerCall.Released(List.of(), List.of(), List.of());
         }
         rehearsal.release().complete(ApiError.NONE);
-        await(rehearsal.outcome());
-        Outcome outcome = rehearsal.outcome().join();
+        Outcome outcome = StoredDefaults.outcomeOf(rehearsal.outcome());
         return new ListenerCall.Released(outcome.warnings(), outcome.losses(), outcome.lockedOut());
     }
 
     private BrokerReport confirm(Map<String, @Nullable String> values) {
-        Timer timer = Time.SYSTEM.timer(LIMIT);
-        while (!isStored(values)) {
-            if (timer.isExpired() || Thread.currentThread().isInterrupted()) {
-                throw new IllegalStateException("it has not read the change from the metadata log");
-            }
-            timer.sleep(POLL_MS);
-        }
-        await(config.catchUp());
+        new StoredDefaults(live, config).await(values);
         return report();
-    }
-
-    private boolean isStored(Map<String, @Nullable String> values) {
-        Map<String, String> stored = live.stored(Scope.CLUSTER);
-        return values.keySet().stream().allMatch(key -> Objects.equals(stored.get(key), values.get(key)));
-    }
-
-    private static void await(CompletableFuture<Outcome> work) {
-        if (!work.thenApply(ended -> true)
-                .completeOnTimeout(false, LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-                .join()) {
-            throw new IllegalStateException("it is still busy with a change");
-        }
     }
 }

@@ -164,7 +164,7 @@ final class ListenerWords {
         return entry;
     }
 
-    private static String protocol(String typed) {
+    static String protocol(String typed) {
         String protocol = typed.toUpperCase(Locale.ROOT);
         if (!SecurityProtocol.names().contains(protocol)) {
             throw new IllegalArgumentException("protocol=" + typed + " must be one of " + SecurityProtocol.names());

@@ -31,13 +31,18 @@ record Replies<T>(SortedMap<Integer, T> values, SortedMap<Integer, String> failu
 
     /** Joins a text of each broker into one line, which names the brokers with the same text together. */
     static String byBroker(Map<Integer, String> texts) {
+        return byNode("broker", texts);
+    }
+
+    /** As {@link #byBroker}, with another word for the nodes. */
+    static String byNode(String noun, Map<Integer, String> texts) {
         Map<String, List<String>> brokers = new LinkedHashMap<>();
         texts.forEach((id, text) -> brokers.computeIfAbsent(
                         brokers.containsKey(text) || brokers.size() < MOST_SHOWN ? text : "not shown",
                         first -> new ArrayList<>())
                 .add(id.toString()));
         return brokers.entrySet().stream()
-                .map(one -> "broker=" + String.join(",", one.getValue()) + ": " + one.getKey())
+                .map(one -> noun + "=" + String.join(",", one.getValue()) + ": " + one.getKey())
                 .collect(Collectors.joining("; "));
     }
 }

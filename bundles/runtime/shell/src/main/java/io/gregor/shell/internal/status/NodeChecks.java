@@ -9,6 +9,7 @@ import io.gregor.internal.dispatch.FilterRow;
 import io.gregor.internal.metadata.QuorumMember;
 import io.gregor.internal.metadata.ServedMetadata;
 import io.gregor.internal.node.HeapBudget;
+import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Readiness;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.Hangs;
@@ -20,6 +21,7 @@ import io.gregor.internal.storage.LogDirectories;
 import io.gregor.internal.transport.ListenerState;
 import io.gregor.internal.transport.TransportView;
 import io.gregor.shared.keys.GregorConfigs;
+import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.listener.Waiting;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.tls.SslEngineChoice;
@@ -106,6 +108,7 @@ public final class NodeChecks {
         Optional.ofNullable(metadata)
                 .flatMap(served -> RecoveryRules.waiting(served.image()))
                 .ifPresent(found::add);
+        Optional.ofNullable(config).flatMap(live -> openPort(live.current())).ifPresent(found::add);
         if (state.isReady()) {
             addDisks(found);
             Optional.ofNullable(member)
@@ -135,6 +138,21 @@ public final class NodeChecks {
         return Optional.ofNullable(ByRole.sorted(transports).get(Role.BROKER.property()))
                 .map(Waiting::names)
                 .orElse(List.of());
+    }
+
+    private static Optional<Condition> openPort(NodeConfig now) {
+        String name = now.controllerListeners().getFirst().value();
+        return Optional.of(AcceptedProtocols.of(now))
+                .filter(protocols -> protocols.isMoving() && now.roles().contains(Role.CONTROLLER))
+                .flatMap(protocols -> protocols.all().stream()
+                        .filter(AcceptedProtocols::hasTls)
+                        .findFirst())
+                .map(secured -> Condition.of(
+                        WARNING,
+                        Differences.LISTENER,
+                        name,
+                        "the controllers' port is still open to plain text; if no command is changing its protocol, repeat that command",
+                        "listener:set " + name + " protocol=" + secured + " --cluster"));
     }
 
     private void addDisks(List<Condition> found) {

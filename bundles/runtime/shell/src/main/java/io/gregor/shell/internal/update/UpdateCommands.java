@@ -27,6 +27,7 @@ import io.gregor.shell.internal.command.LateServices;
 import io.gregor.shell.internal.command.ProgressWaiter;
 import io.gregor.shell.internal.command.UsageException;
 import io.gregor.shell.internal.guard.PluginGuards;
+import io.gregor.shell.internal.listener.ListenerCluster;
 import io.gregor.shell.internal.output.Cell;
 import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
@@ -73,6 +74,7 @@ public final class UpdateCommands implements CommandSet {
 
     private final Updates updates;
     private final PluginGuards guards;
+    private final ListenerCluster listeners;
     private final boolean isBroker;
 
     @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -86,7 +88,12 @@ public final class UpdateCommands implements CommandSet {
 
     /** Called by Declarative Services. */
     @Activate
-    public UpdateCommands(@Reference Updates updates, @Reference PluginGuards guards, @Reference NodeConfig node) {
+    public UpdateCommands(
+            @Reference Updates updates,
+            @Reference PluginGuards guards,
+            @Reference NodeConfig node,
+            @Reference ListenerCluster listeners) {
+        this.listeners = listeners;
         this.updates = updates;
         this.guards = guards;
         this.isBroker = node.roles().contains(Role.BROKER);
@@ -227,6 +234,9 @@ public final class UpdateCommands implements CommandSet {
         Release previous = updates.status().previous();
         if (previous == null) {
             return;
+        }
+        if (previous.version().startsWith("0.5.")) {
+            listeners.requireFiles(call);
         }
         refuseVanishingValues(call, previous);
         if (call.has(CLUSTER) && !isBroker) {

@@ -48,7 +48,10 @@ record ListenersSection(NodeKeys keys, Survey survey) implements Section {
     }
 
     private List<String> names() {
-        return ClusterListener.names(keys.current().ofCluster().keySet());
+        // The controllers' listener changes only in steps, and the nodes' files should have its settings.
+        return ClusterListener.names(keys.current().ofCluster().keySet()).stream()
+                .filter(name -> !keys.current().layout().lists().controllers().contains(name))
+                .toList();
     }
 
     private ClusterListener stored(String name) {
