@@ -10,14 +10,12 @@ import io.gregor.metadata.internal.OutgoingSettings;
 import io.gregor.metadata.internal.OwnLogin;
 import io.gregor.metadata.internal.Probe;
 import io.gregor.shared.listener.AcceptedProtocols;
-import io.gregor.shared.metadata.QuorumObstacles;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigException;
-import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.metadata.KRaftMetadataCache;
 import org.apache.kafka.network.SocketServerConfigs;
 import org.apache.kafka.raft.KRaftConfigs;
@@ -120,9 +118,6 @@ public final class ControllerCredentials implements NodeReconfigurable {
 
     /** Checks the protocol that the nodes will call with next. No controller accepts that protocol yet, so no connection can try it. */
     private static void checkComing(OutgoingSecurity candidate, OutgoingSettings coming) {
-        if (AcceptedProtocols.hasSasl(coming.protocol()) && ScramMechanism.isScram(coming.mechanism())) {
-            throw new ConfigException(QuorumObstacles.againstScram(coming.mechanism()));
-        }
         candidate.load(coming.protocol());
         OwnLogin.check(coming);
     }

@@ -14,7 +14,6 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -146,20 +145,37 @@ record QuorumRecovery(NodeConfig config, Optional<Path> from, PrintStream out) {
         return QuorumConfig.parseVoterConnections(new QuorumConfig(config.values()).voters());
     }
 
-    /** An open port is enough to refuse, so the command needs no login. A running voter and this node may still be a majority. */
+    /**
+     * An open port is enough to refuse, so the command needs no login. A running voter and this node may still be a majority. The copy does not
+     * know the voters of an earlier recovery, so this node's own metadata and its file count too.
+     */
     private void requireSilence(MetadataCopy copy) {
-        Map<Integer, InetSocketAddress> old = new HashMap<>(staticVoters());
-        copy.voters()
-                .voterIds()
-                .forEach(id -> Utils.toList(copy.voters().listeners(id).votersRecordEndpoints()).stream()
-                        .findFirst()
-                        .ifPresent(at -> old.put(id, InetSocketAddress.createUnresolved(at.host(), at.port()))));
+        Map<InetSocketAddress, String> old = new LinkedHashMap<>();
+        staticVoters().forEach((id, address) -> old.put(address, "voter=" + id));
+        for (VoterSet voters : List.of(copy.voters(), ownVoters())) {
+            voters.voterIds()
+                    .forEach(id -> Utils.toList(voters.listeners(id).votersRecordEndpoints()).stream()
+                            .findFirst()
+                            .ifPresent(at ->
+                                    old.put(InetSocketAddress.createUnresolved(at.host(), at.port()), "voter=" + id)));
+        }
+        QuorumConfig.parseBootstrapServers(new QuorumConfig(config.values()).bootstrapServers())
+                .forEach(address ->
+                        old.putIfAbsent(address, "a server of " + QuorumConfig.QUORUM_BOOTSTRAP_SERVERS_CONFIG));
         old.forEach(
-                (id, address) -> require(
+                (address, who) -> require(
                         !answers(address),
-                        "voter=" + id + " of the old quorum answers at "
-                                + Utils.formatAddress(address.getHostString(), address.getPort())
+                        who + " answers at " + Utils.formatAddress(address.getHostString(), address.getPort())
                                 + "; if a majority has its disks, start those controllers, and otherwise stop all controllers first"));
+    }
+
+    /** A damaged folder of this node must not prevent a recovery from another copy. */
+    private VoterSet ownVoters() {
+        try {
+            return new MetadataCopy(folder()).voters();
+        } catch (IOException | RuntimeException unusable) {
+            return VoterSet.empty();
+        }
     }
 
     private static boolean answers(InetSocketAddress address) {

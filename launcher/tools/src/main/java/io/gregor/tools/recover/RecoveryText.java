@@ -41,7 +41,12 @@ record RecoveryText(NodeConfig config, String clusterId, RecoveredSnapshot snaps
                 Its previous metadata is in %s.
 
                 """.formatted(config.nodeId(), address(), kept);
+        String again = snapshot.margins() == 1 ? "" : """
+                This replaces an earlier recovery. Stop each other node that has joined that recovery,
+                and move its __cluster_metadata-0 out of the log directory.
+                """;
         return result
+                + again
                 + (snapshot.voters().isEmpty()
                         ? "Start this node, and then each broker that does not run.\n"
                         : """

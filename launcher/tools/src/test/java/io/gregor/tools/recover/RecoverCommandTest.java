@@ -153,6 +153,15 @@ class RecoverCommandTest {
     }
 
     @Test
+    void itRefusesWhileAControllerAnswersThatOnlyTheFileKnows() throws IOException {
+        try (ServerSocket joined = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            configure("\ncontroller.quorum.bootstrap.servers=127.0.0.1:" + joined.getLocalPort());
+
+            assertThat(recover("--yes")).startsWith("1 ").contains("bootstrap.servers answers at");
+        }
+    }
+
+    @Test
     void itRefusesWhileAnOldVoterAnswers() throws IOException {
         try (ServerSocket voter = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             configure("1@127.0.0.1:1,2@127.0.0.1:" + voter.getLocalPort());

@@ -110,7 +110,7 @@ final class OwnQuorum {
                 config.roles().contains(Role.CONTROLLER) ? reports.fatal() : reports.error(),
                 "controller=" + leaderId + " at " + address(server) + " leads a quorum that was recovered from an older"
                         + " copy of the metadata, which lacks this node's changes from offset=" + changeOffset
-                        + " on, so this node does not join: stop that controller, and run gregor recover --from there"
+                        + " on, so this node does not join: stop all controllers, and run gregor recover --from on that controller"
                         + " with a copy of " + folder()
                         + "; to lose those changes, stop this node, and move that folder"
                         + " out of its directory");

@@ -7,6 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -26,8 +28,8 @@ import org.apache.kafka.raft.RaftUtil;
  */
 final class RaftNetwork implements NetworkChannel {
     private final KafkaNetworkChannel kafka;
-    private final NetworkChannel checked;
     private final FailedFetches channel;
+    private final RivalSearch rivals;
     private final OutgoingSecurity security;
     private final Predicate<ApiMessage> namesRival;
     private final Set<Runnable> failures = ConcurrentHashMap.newKeySet();
@@ -43,16 +45,17 @@ final class RaftNetwork implements NetworkChannel {
             Predicate<ApiMessage> namesRival) {
         this.namesRival = namesRival;
         this.kafka = opened.channel();
-        this.checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
+        NetworkChannel checked = new LeaderCheck(kafka, log, quorum, Time.SYSTEM);
         this.channel = new FailedFetches(
                 new BootstrapFallback(new ServerCheck(checked, opened.client()::versions, self), quorum::voters));
+        this.rivals = new RivalSearch(checked, quorum);
         this.security = security;
         kafka.start();
     }
 
-    /** The same channel without substitutes for bootstrap servers, and with the responses of other clusters. */
-    NetworkChannel direct() {
-        return checked;
+    /** The search uses this channel without substitutes for bootstrap servers, and with the responses of other clusters. */
+    RivalSearch rivals() {
+        return rivals;
     }
 
     EarlyElection.Leaders leaders() {
@@ -70,17 +73,28 @@ final class RaftNetwork implements NetworkChannel {
         if (isClosed.get()) {
             failure.run();
         } else {
-            channel.send(request).whenComplete((received, fault) -> {
-                if (fault != null) {
-                    response.completeExceptionally(fault);
-                } else if (namesRival.test(received.data())) {
-                    failure.run();
-                } else {
-                    response.complete(received);
-                }
-            });
+            channel.send(request)
+                    .thenCompose(received -> searched(request, received))
+                    .whenComplete((received, fault) -> {
+                        if (fault != null) {
+                            response.completeExceptionally(fault);
+                        } else if (namesRival.test(received.data())) {
+                            failure.run();
+                        } else {
+                            response.complete(received);
+                        }
+                    });
         }
         return response.whenComplete((received, fault) -> failures.remove(failure));
+    }
+
+    private CompletionStage<RaftResponse.Inbound> searched(
+            RaftRequest.Outbound request, RaftResponse.Inbound response) {
+        return request.data() instanceof VoteRequestData vote
+                        && response.data() instanceof VoteResponseData answer
+                        && answer.errorCode() == Errors.BROKER_NOT_AVAILABLE.code()
+                ? rivals.withLaterLeader(vote, response)
+                : CompletableFuture.completedFuture(response);
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class RaftNode implements RaftManager<ApiMessageAndVersion>, AutoCl
             Utils.closeQuietly(network.target(), "network channel"); // first, because both have the same metrics
             network.to(openNetwork(state.log().log()));
         }
-        rivals = new RivalSearch(((RaftNetwork) network.target()).direct(), quorum);
+        rivals = ((RaftNetwork) network.target()).rivals();
         election = new EarlyElection(
                 config.nodeId(), () -> voters().voterIds(), ((RaftNetwork) network.target()).leaders());
         committed = new CommittedOffset(state.log().log(), state.log().folder());

@@ -8,15 +8,28 @@ import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.internals.Topic;
+import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.VoteRequestData;
+import org.apache.kafka.common.message.VoteResponseData;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.NetworkChannel;
+import org.apache.kafka.raft.RaftResponse;
+import org.apache.kafka.raft.RaftUtil;
 
 /**
  * Asks the bootstrap servers that are no voters whether they have a quorum of their own. A leader fetches from no other
- * node, so it would never notice. Owned by the Raft thread, and by the thread that starts it.
+ * node, so it would never notice. Owned by the Raft thread, and by the thread that starts it; any thread may call {@link #withLaterLeader}.
  */
 final class RivalSearch {
     private static final long FIRST_PAUSE_MS = 1_000;
@@ -83,6 +96,43 @@ final class RivalSearch {
                 }
             });
         }
+    }
+
+    /**
+     * For a voter whose request for a vote has failed. Raft lets a voter without a leader call only the stored voters, so that voter would never
+     * find a quorum that was recovered at other addresses. If a server knows a later leader, the result names that leader in place of the failure.
+     */
+    CompletionStage<RaftResponse.Inbound> withLaterLeader(VoteRequestData vote, RaftResponse.Inbound failure) {
+        List<Node> servers = servers();
+        if (servers.isEmpty()) {
+            return CompletableFuture.completedFuture(failure);
+        }
+        int epoch = vote.topics().getFirst().partitions().getFirst().replicaEpoch();
+        Node server = servers.get(ThreadLocalRandom.current().nextInt(servers.size()));
+        return channel.send(fetches.to(server, epoch, QuorumFetches.START))
+                .thenApply(response -> QuorumFetches.partition(response)
+                        .map(FetchResponseData.PartitionData::currentLeader)
+                        .filter(leader -> leader.leaderEpoch() > epoch)
+                        .flatMap(leader -> Optional.ofNullable(((FetchResponseData) response.data())
+                                        .nodeEndpoints()
+                                        .find(leader.leaderId()))
+                                .map(address -> naming(address, leader.leaderEpoch())))
+                        .map(named -> new RaftResponse.Inbound(failure.correlationId(), named, failure.source()))
+                        .orElse(failure));
+    }
+
+    private VoteResponseData naming(FetchResponseData.NodeEndpoint leader, int epoch) {
+        return RaftUtil.singletonVoteResponse(
+                channel.listenerName(),
+                ApiKeys.VOTE.latestVersion(),
+                Errors.NONE,
+                Topic.CLUSTER_METADATA_TOPIC_PARTITION,
+                Errors.FENCED_LEADER_EPOCH,
+                epoch,
+                leader.nodeId(),
+                false,
+                Endpoints.fromInetSocketAddresses(Map.of(
+                        channel.listenerName(), InetSocketAddress.createUnresolved(leader.host(), leader.port()))));
     }
 
     private List<Node> servers() {

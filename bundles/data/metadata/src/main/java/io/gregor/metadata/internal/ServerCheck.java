@@ -95,6 +95,9 @@ final class ServerCheck extends ChannelInFront {
             askTwin(response, leader.leaderEpoch());
             return false;
         }
+        if (partition.errorCode() == Errors.UNKNOWN_LEADER_EPOCH.code() && leader.leaderId() >= 0) {
+            self.servers().foundLowerEpoch(response.source());
+        }
         if (partition.errorCode() == Errors.NONE.code()) {
             self.servers().joined();
             long offset = fetch.topics().get(0).partitions().get(0).fetchOffset();

@@ -33,10 +33,11 @@ final class TlsOnly {
                 .sorted()
                 .filter(TlsOnly::sendsAlert)
                 .findFirst()
-                .map(address -> "the controller at " + address + " accepts only TLS: give " + listener.value()
-                        + " the protocol of the other nodes in listener.security.protocol.map, and write their "
-                        + listener.configPrefix() + "* lines into this node's file; listener:set " + listener.value()
-                        + " protocol=PROTOCOL --cluster prints those lines on a running broker");
+                .map(address -> "the controller at " + address + " accepts only TLS: in this node's file, give "
+                        + listener.value()
+                        + " the protocol of the other nodes in listener.security.protocol.map, and add their "
+                        + listener.configPrefix() + "* keys, which config:show lists on a running node; if the metadata"
+                        + " directory has a controller-listener.properties, delete that outdated file");
     }
 
     private static boolean sendsAlert(String address) {

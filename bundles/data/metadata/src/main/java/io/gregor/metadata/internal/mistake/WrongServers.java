@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.raft.QuorumConfig;
 
 /**
@@ -27,6 +28,7 @@ public final class WrongServers {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile boolean isStarting;
     private volatile Optional<String> staticQuorum = Optional.empty();
+    private volatile Optional<String> lowerEpoch = Optional.empty();
 
     /** What answers at the address. */
     public enum Kind {
@@ -64,8 +66,17 @@ public final class WrongServers {
         }
     }
 
+    /** A leader has a lower epoch than this node. That passes after an election, but lasts if this node has followed another quorum. */
+    public void foundLowerEpoch(Node leader) {
+        lowerEpoch = Optional.of("the controller at " + Member.address(leader)
+                + " has a lower epoch than this node has seen, so this node cannot fetch from it; if that lasts, stop this node,"
+                + " delete " + Topic.CLUSTER_METADATA_TOPIC_PARTITION
+                + "/quorum-state in its metadata directory, and start it");
+    }
+
     /** This node has fetched from its leader. */
     public void joined() {
+        lowerEpoch = Optional.empty();
         isStarting = false;
     }
 
@@ -109,6 +120,7 @@ public final class WrongServers {
                 .findFirst()
                 .map(first -> line(first.getKey(), first.getValue()))
                 .or(() -> staticQuorum.filter(line -> knowsNoVoter()))
+                .or(() -> lowerEpoch)
                 .or(this::ofVoters)
                 .or(() -> obstacles().scram())
                 .or(() -> obstacles().otherAddresses());

@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.listener.ClusterListener;
+import io.gregor.shared.metadata.QuorumObstacles;
 import io.gregor.shell.internal.config.ConfigEdit;
 import io.gregor.shell.internal.config.CurrentSettings;
 import java.util.LinkedHashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.internals.BrokerSecurityConfigs;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.raft.KRaftConfigs;
 
 /** What an operator has typed about the controllers' listener of the whole cluster. Immutable. */
@@ -65,6 +67,13 @@ final class ControllerListenerEdit {
         String enabled = typed.get(BrokerSecurityConfigs.SASL_ENABLED_MECHANISMS_CONFIG);
         if (enabled != null && !AcceptedProtocols.hasSasl(protocols().called())) {
             typed.putIfAbsent(MECHANISM, enabled.split(",", -1)[0].strip());
+        }
+        String mechanism = typed.getOrDefault(MECHANISM, current.now().values().getString(MECHANISM));
+        if (ScramMechanism.isScram(mechanism)
+                && target().filter(next -> AcceptedProtocols.hasSasl(next)
+                                && next != protocols().called())
+                        .isPresent()) {
+            throw Replies.refusal(QuorumObstacles.againstScram(mechanism));
         }
         ConfigEdit edit = new ConfigEdit(current, Scope.CLUSTER);
         words.settings(typed).forEach(edit::set);

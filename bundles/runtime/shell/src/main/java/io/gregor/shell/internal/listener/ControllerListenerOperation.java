@@ -149,12 +149,15 @@ public final class ControllerListenerOperation implements PeerOperation {
                 .map(stored -> ListenerLists.of(file).withProtocol(name, stored.called().name))
                 .ifPresent(lists -> lines.add(LISTENER_SECURITY_PROTOCOL_MAP_CONFIG + "="
                         + lists.text(LISTENER_SECURITY_PROTOCOL_MAP_CONFIG)));
-        boolean isSecured = AcceptedProtocols.of(live.current()).called() != SecurityProtocol.PLAINTEXT;
+        SecurityProtocol protocol = AcceptedProtocols.of(live.current()).called();
         layout.clusterSettings().forEach((key, value) -> {
             boolean isInFile = value.contains("${")
                     ? file.isProvided(key)
                     : value.equals(file.values().originals().get(key));
-            if (isSecured && isOfListener(key) && !key.endsWith(AcceptedProtocols.SETTING) && !isInFile) {
+            boolean isUsed = key.contains("sasl.")
+                    ? AcceptedProtocols.hasSasl(protocol)
+                    : protocol != SecurityProtocol.PLAINTEXT;
+            if (isUsed && isOfListener(key) && !key.endsWith(AcceptedProtocols.SETTING) && !isInFile) {
                 lines.add(key + "=" + value.replace("\\", "\\\\"));
             }
         });

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.listener;
 import io.gregor.internal.dispatch.Enforcement;
 import io.gregor.internal.login.KnownClient;
 import io.gregor.internal.login.LockOut;
+import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.listener.AcceptedProtocols;
 import io.gregor.shared.text.Printable;
 import io.gregor.shared.weakening.Weakening;
@@ -83,6 +84,7 @@ final class ProtocolMove {
                 throw new IllegalArgumentException(Printable.of(goBack() + ": " + failed.getMessage()), failed);
             }
             nodes.finish(values(steps.getLast()), result);
+            leavePlainTextToFiles();
         }
         return ListenerNodes.addFindings(result, tried)
                 .withLosses(steps.size() > 1 ? losses() : List.of())
@@ -139,6 +141,21 @@ final class ProtocolMove {
         store.accept(changed);
     }
 
+    /** A stored PLAINTEXT would override a file that an operator secures later, so the cluster defaults go as soon as the files can do without them. */
+    private void leavePlainTextToFiles() {
+        if (target == SecurityProtocol.PLAINTEXT
+                && stored.containsKey(edit.protocolKey())
+                && nodes.skipped().isEmpty()
+                && nodes.withOutdatedFiles(true).isEmpty()) {
+            Map<String, @Nullable String> deleted = new TreeMap<>();
+            stored.keySet().stream()
+                    .filter(key -> key.startsWith(ListenerLayoutKeys.ofCluster(edit.name(), "")))
+                    .forEach(key -> deleted.put(key, null));
+            store.accept(deleted);
+            nodes.confirm(deleted);
+        }
+    }
+
     /** A controller knows no ACL until it has a quorum, so only a super user can help to elect the first leader after a restart. */
     private List<String> checkPrincipals(Map<Integer, Report> reports) {
         reports.forEach((node, report) -> report.principals().forEach((controller, principal) -> {
@@ -190,7 +207,7 @@ final class ProtocolMove {
                 .forEach(
                         node -> losses.add(
                                 "node=" + node
-                                        + " is skipped: if it is down, it cannot rejoin until its file has the new protocol and settings"));
+                                        + " is skipped: if it is down, it cannot rejoin until its file has the new protocol and settings, and its controller-listener.properties is deleted"));
         return losses;
     }
 

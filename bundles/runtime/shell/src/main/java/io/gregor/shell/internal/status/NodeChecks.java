@@ -73,6 +73,9 @@ public final class NodeChecks {
     volatile @Nullable LiveConfig config;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile @Nullable NodeConfig start;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable ServedMetadata metadata;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
@@ -115,6 +118,7 @@ public final class NodeChecks {
                     .flatMap(QuorumMember::missingVote)
                     .ifPresent(line -> found.add(Condition.of(WARNING, NodeRules.QUORUM, "", line, "node:show")));
             addPlugins(found);
+            Optional.ofNullable(config).flatMap(this::outdatedFile).ifPresent(found::add);
             Optional.ofNullable(config).ifPresent(live -> addSettings(live, found));
             Optional.ofNullable(heap)
                     .map(HeapBudget::warnings)
@@ -151,8 +155,25 @@ public final class NodeChecks {
                         WARNING,
                         Differences.LISTENER,
                         name,
-                        "the controllers' port is still open to plain text; if no command is changing its protocol, repeat that command",
+                        "the controllers' port is still open to plain text; if no command is changing its protocol, run listener:set with the protocol that you want",
                         "listener:set " + name + " protocol=" + secured + " --cluster"));
+    }
+
+    /** A new disk would start with the protocol of the file. */
+    private Optional<Condition> outdatedFile(LiveConfig live) {
+        AcceptedProtocols now = AcceptedProtocols.of(live.current());
+        String name = live.current().controllerListeners().getFirst().value();
+        return live.reloaded()
+                .or(() -> Optional.ofNullable(start))
+                .map(file -> AcceptedProtocols.of(file).called())
+                .filter(ofFile -> !now.isMoving() && ofFile != now.called())
+                .map(ofFile -> Condition.of(
+                        Condition.Level.NOTICE,
+                        SETTING,
+                        name,
+                        "the file still gives the controllers " + ofFile
+                                + ", so a new disk could not join; add the lines that this command prints",
+                        "listener:set " + name + " protocol=" + now.called() + " --cluster"));
     }
 
     private void addDisks(List<Condition> found) {

@@ -63,11 +63,15 @@ class ProtocolMoveTest implements Peers {
     }
 
     private Details move() {
+        return move(Map.of("protocol", "ssl", "ssl.client.auth", "required"));
+    }
+
+    private Details move(Map<String, String> typed) {
         NodeConfig file = FakeNodeConfig.of(Map.of("listeners", "PLAINTEXT://h:9092"));
         ControllerListenerEdit edit = new ControllerListenerEdit(
                 new CurrentSettings(file, file, Map.of(), Map.copyOf(stored), PluginKeys.of(List.of())),
                 "controller",
-                Map.of("protocol", "ssl", "ssl.client.auth", "required"));
+                typed);
         return new ProtocolMove(
                         edit,
                         new ListenerNodes(this, List.of(), Set.of(), Invocation.nowhere()),
@@ -84,6 +88,13 @@ class ProtocolMoveTest implements Peers {
     void aMoveStoresThreeStepsAndPrintsTheLinesForTheFiles() {
         assertThat(move().text()).contains("accept only SSL", "nodes=[1, 2]", "  a=b");
         assertThat(writes).containsExactly("PLAINTEXT,SSL", "SSL,PLAINTEXT", "SSL");
+    }
+
+    @Test
+    void scramIsRefusedBeforeAnythingIsStored() {
+        assertThatThrownBy(() -> move(Map.of("protocol", "SASL_SSL", "sasl.enabled.mechanisms", "SCRAM-SHA-512")))
+                .hasMessageContaining("cannot work between controllers");
+        assertThat(writes).isEmpty();
     }
 
     @Test
