@@ -2,6 +2,7 @@ package io.gregor.testing;
 
 import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.FilteredRecord;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +15,7 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
     private final Set<Integer> hidden = new HashSet<>();
     private @Nullable String shareGroup;
     private @Nullable Stop stop;
+    private @Nullable Hold hold;
     private long fetchOffset;
     private int withheldIndex = Integer.MAX_VALUE;
 
@@ -25,6 +27,14 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
      * @param reason the filter's text
      */
     public record Stop(long offset, Errors error, String reason) {}
+
+    /**
+     * A call of {@link #holdFrom}. Immutable.
+     *
+     * @param offset of the record that the consumer does not pass
+     * @param until when the filter will let that record pass
+     */
+    public record Hold(long offset, Instant until) {}
 
     private FakeFetchedRecords(String topic) {
         super(topic);
@@ -63,10 +73,31 @@ public final class FakeFetchedRecords extends FakeRecords<FakeFetchedRecords> im
             hidden.add(index);
         } else if (index < stopOffset()) {
             stop = new Stop(index, error, reason);
+            hold = null;
+        }
+    }
+
+    /** The call of {@link #holdFrom} that counts. */
+    public Optional<Hold> heldFrom() {
+        suspension.checkEnded();
+        return Optional.ofNullable(hold);
+    }
+
+    @Override
+    public void holdFrom(FilteredRecord record, Instant until) {
+        int index = indexOf(record);
+        if (index < fetchOffset) {
+            hidden.add(index);
+        } else if (index < stopOffset()) {
+            hold = new Hold(index, until);
+            stop = null;
         }
     }
 
     private long stopOffset() {
+        if (hold != null) {
+            return hold.offset();
+        }
         return stop == null ? Integer.MAX_VALUE : stop.offset();
     }
 

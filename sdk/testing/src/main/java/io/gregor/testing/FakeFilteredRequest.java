@@ -2,10 +2,13 @@ package io.gregor.testing;
 
 import io.gregor.api.FilteredRequest;
 import io.gregor.shared.messages.TopicFields;
+import io.gregor.shared.payload.BodyCopies;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -97,6 +100,11 @@ public final class FakeFilteredRequest extends FakeFiltered<AbstractRequest> imp
                     "body of another API or version: apiKey=" + other.apiKey() + " apiVersion=" + other.version());
         }
         replace(other);
+    }
+
+    @Override
+    public <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change) {
+        replaceBody(BodyCopies.edited(body(AbstractRequest.class), type, change));
     }
 
     @Override

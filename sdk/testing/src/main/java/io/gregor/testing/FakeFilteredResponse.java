@@ -1,7 +1,10 @@
 package io.gregor.testing;
 
 import io.gregor.api.FilteredResponse;
+import io.gregor.shared.payload.BodyCopies;
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -61,6 +64,11 @@ public final class FakeFilteredResponse extends FakeFiltered<AbstractResponse> i
             throw new IllegalArgumentException("body of another API: apiKey=" + other.apiKey());
         }
         replace(other);
+    }
+
+    @Override
+    public <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change) {
+        replaceBody(BodyCopies.edited(body(AbstractResponse.class), apiVersion(), type, change));
     }
 
     @Override

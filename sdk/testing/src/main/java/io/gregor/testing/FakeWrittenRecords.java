@@ -1,12 +1,15 @@
 package io.gregor.testing;
 
 import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.records.WriteOutcome;
 import io.gregor.api.records.WrittenRecords;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> implements WrittenRecords {
     private final Map<Integer, String> reasons = new TreeMap<>();
     private final Set<Integer> dropped = new HashSet<>();
+    private final CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
     private long producerId = -1;
     private short producerEpoch = -1;
     private int baseSequence = -1;
@@ -53,6 +57,17 @@ public final class FakeWrittenRecords extends FakeRecords<FakeWrittenRecords> im
     @Override
     public boolean isAcknowledged() {
         return isAcknowledged;
+    }
+
+    @Override
+    public CompletionStage<WriteOutcome> outcome() {
+        return outcome.minimalCompletionStage();
+    }
+
+    /** Gives the batch its outcome, and runs the filter's callbacks on this thread. Only the first outcome counts. */
+    public FakeWrittenRecords end(WriteOutcome ending) {
+        outcome.complete(ending);
+        return this;
     }
 
     /** The reason of each record that the filter has refused, by its index. */

@@ -22,8 +22,12 @@ final class FilterChecks {
 
     private FilterChecks() {}
 
-    /** The first call of a filter for a sample, and the calls that it asks for by suspending. */
-    record Calls(Runnable first, FakeSuspension suspension) implements Runnable {
+    /** The first call of a filter for a sample, and the calls that it asks for by suspending, and what the node does afterwards. */
+    record Calls(Runnable first, FakeSuspension suspension, Runnable afterwards) implements Runnable {
+        Calls(Runnable first, FakeSuspension suspension) {
+            this(first, suspension, () -> {});
+        }
+
         @Override
         public void run() {
             forEach(Runnable::run);
@@ -32,6 +36,7 @@ final class FilterChecks {
         void forEach(Consumer<Runnable> runner) {
             runner.accept(first);
             suspension.resume(runner);
+            afterwards.run();
         }
     }
 

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gregor.api.TopicSettings;
 import io.gregor.api.records.RecordFilter;
+import io.gregor.api.records.WriteOutcome;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -60,6 +63,51 @@ public abstract class RecordFilterContract {
         }
     }
 
+    /** A producer sends a batch again unless that batch is committed. A filter that takes the retry for a duplicate loses the records. */
+    @Test
+    void passesTheRetryOfABatchThatWasNotCommitted() {
+        RecordFilter filter = filter();
+        for (WriteOutcome outcome :
+                List.of(new WriteOutcome.Refused(Errors.NOT_ENOUGH_REPLICAS), new WriteOutcome.Unknown())) {
+            for (int index = 0; index < writes().size(); index++) {
+                FakeWrittenRecords first = writes().get(index);
+                FakeWrittenRecords retry = writes().get(index);
+                calls(filter, first, outcome).run();
+                calls(filter, retry, outcome).run();
+                assertTrue(
+                        retry.refusal() != null
+                                || retry.passed().size() >= first.passed().size(),
+                        "after outcome=" + outcome
+                                + ", the filter drops records of the retry; wait for WrittenRecords.outcome");
+            }
+        }
+    }
+
+    /** A call can still arrive after the end of a leadership, and a follower serves reads too. */
+    @Test
+    void decidesWhetherOrNotItsBrokerLeads() {
+        RecordFilter filter = filter();
+        for (boolean isLeader : List.of(true, false)) {
+            for (FakeRecords<?> sample : samples()) {
+                filter.leadershipChanged(sample.partition(), isLeader);
+                assertDoesNotThrow(calls(filter, sample)::run, "after leadershipChanged with isLeader=" + isLeader);
+            }
+        }
+    }
+
+    /** The node asks again at once for a record whose time has come, so such a hold never ends. */
+    @Test
+    void holdsRecordsOnlyUntilAFutureTime() {
+        RecordFilter filter = filter();
+        for (FakeFetchedRecords sample : reads()) {
+            Instant before = Instant.now();
+            calls(filter, sample).run();
+            sample.heldFrom()
+                    .ifPresent(
+                            hold -> assertFalse(hold.until().isBefore(before), "it holds until a past time: " + hold));
+        }
+    }
+
     @Test
     void servesManyThreadsAtATime() {
         RecordFilter filter = filter();
@@ -100,10 +148,13 @@ public abstract class RecordFilterContract {
     }
 
     private static FilterChecks.Calls calls(RecordFilter filter, FakeRecords<?> sample) {
+        return sample instanceof FakeWrittenRecords written
+                ? calls(filter, written, new WriteOutcome.Committed(0))
+                : new FilterChecks.Calls(() -> filter.filterRead((FakeFetchedRecords) sample), sample.suspension);
+    }
+
+    private static FilterChecks.Calls calls(RecordFilter filter, FakeWrittenRecords written, WriteOutcome outcome) {
         return new FilterChecks.Calls(
-                sample instanceof FakeWrittenRecords written
-                        ? () -> filter.filterWrite(written)
-                        : () -> filter.filterRead((FakeFetchedRecords) sample),
-                sample.suspension);
+                () -> filter.filterWrite(written), written.suspension, () -> written.end(outcome));
     }
 }

@@ -1,11 +1,15 @@
 package io.gregor.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gregor.api.FiltersApis;
 import io.gregor.api.RequestFilter;
 import java.util.List;
+import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.requests.AbstractRequest;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +46,20 @@ public abstract class RequestFilterContract {
         assertFalse(requests.isEmpty(), "requests() must name at least one");
 
         requests.forEach(request -> pass(filter, request));
+    }
+
+    /** A node discards the changes of a call that fails, and cannot discard what a filter has written into the body itself. */
+    @Test
+    void changesOnlyCopiesOfBodies() {
+        RequestFilter filter = filter();
+        for (FakeFilteredRequest request : requests()) {
+            if (ApiKeys.hasId(request.apiKey())) {
+                ApiMessage sent = request.body(AbstractRequest.class).data();
+                String before = sent.toString();
+                pass(filter, request);
+                assertEquals(before, sent.toString(), "the filter has modified the body; call editBody");
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.gregor.api;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -53,7 +55,7 @@ public interface FilteredRequest extends Suspendable {
      *
      * @param type the request class of the API
      * @param <T> the request class of the API
-     * @return the body; do not modify it, but call {@link #replaceBody}
+     * @return the body; do not modify it, but call {@link #editBody} or {@link #replaceBody}
      * @throws ClassCastException if the API has a different request class
      * @throws IllegalStateException for a new API key, which has only {@link #bodyBytes}
      */
@@ -74,6 +76,18 @@ public interface FilteredRequest extends Suspendable {
      * @throws IllegalArgumentException if it belongs to another API or version
      */
     void replaceBody(AbstractRequest body);
+
+    /**
+     * Copies the body of one of Kafka's own APIs, lets the filter change the copy, and then replaces the body with that copy. Records are shared and
+     * not copied, also those that are still in a file. So replace records, and do not write into them.
+     *
+     * @param type the data class of the API, such as {@code ProduceRequestData.class}
+     * @param change changes the copy, and does not keep it
+     * @param <T> the data class of the API
+     * @throws ClassCastException if the API has another data class
+     * @throws IllegalStateException for a new API key, which has only {@link #bodyBytes}
+     */
+    <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change);
 
     /**
      * Replaces the body of a request with a new API key. Later filters and the handler see the new body.

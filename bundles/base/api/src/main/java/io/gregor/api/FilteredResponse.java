@@ -1,6 +1,8 @@
 package io.gregor.api;
 
 import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.RequestContext;
@@ -44,7 +46,7 @@ public interface FilteredResponse extends Suspendable {
      *
      * @param type the response class of the API
      * @param <T> the response class of the API
-     * @return the body; do not modify it, but call {@link #replaceBody}
+     * @return the body; do not modify it, but call {@link #editBody} or {@link #replaceBody}
      * @throws ClassCastException if the API has another response class
      * @throws IllegalStateException for a new API key, which has only {@link #bodyBytes}
      */
@@ -65,6 +67,18 @@ public interface FilteredResponse extends Suspendable {
      * @throws IllegalArgumentException if it belongs to another API
      */
     void replaceBody(AbstractResponse body);
+
+    /**
+     * Copies the body of one of Kafka's own APIs, lets the filter change the copy, and then replaces the body with that copy. Records are shared and
+     * not copied, also those that are still in a file. So replace records, and do not write into them.
+     *
+     * @param type the data class of the API, such as {@code FetchResponseData.class}
+     * @param change changes the copy, and does not keep it
+     * @param <T> the data class of the API
+     * @throws ClassCastException if the API has another data class
+     * @throws IllegalStateException for a new API key, which has only {@link #bodyBytes}
+     */
+    <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change);
 
     /**
      * Replaces the body of the response to a request with a new API key.

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -221,13 +222,13 @@ final class FilteringBroker {
                         new RecordValidationException(stop, List.of()));
             }
             FetchedBatches.Result result = read.result();
-            return new Batches(stored.partition(), result.records(), List.of(), null, false, result.gapEnd());
+            return new Batches(stored.partition(), result.records(), List.of(), null, false, result.gapEnd(), null);
         }
 
         private void filterPart(FetchedBatches read) {
             RecordsView view = new RecordsView(
                     read.decoded(),
-                    new RecordsView.Origin(CALL.partition(), CALL.context(), null, true),
+                    new RecordsView.Origin(CALL.partition(), CALL.context(), null, true, CompletableFuture::new),
                     CALL::settings,
                     CALL);
             for (FilteredRecord record : view) {
@@ -242,7 +243,9 @@ final class FilteringBroker {
                 }
             }
             read.decoded().commit();
-            view.stop().ifPresent(read::stopAt);
+            view.stop().filter(read::stopAt).ifPresent(reached -> {
+                throw reached.error();
+            });
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.gregor.api.records;
 
+import java.time.Instant;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.osgi.annotation.versioning.ProviderType;
@@ -46,6 +47,16 @@ public interface FetchedRecords extends FilteredRecords {
      * @throws IllegalArgumentException if the record is not one of these, or the error is NONE
      */
     void refuseFrom(FilteredRecord record, Errors error, String reason);
+
+    /**
+     * Stops the consumer at a record as {@link #refuseFrom} does, but without an error. A fetch that gets no record at all then waits until the
+     * given time, and at most for its {@code fetch.max.wait.ms}. The node remembers nothing, so the filter decides again at each fetch.
+     *
+     * @param record one of these records. A record before the fetch offset is only hidden
+     * @param until when the filter will let the record pass
+     * @throws IllegalArgumentException if the record is not one of these
+     */
+    void holdFrom(FilteredRecord record, Instant until);
 
     /**
      * The share group that reads (KIP-932).

@@ -1,5 +1,6 @@
 package io.gregor.api.records;
 
+import org.apache.kafka.common.TopicPartition;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -12,7 +13,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  *
  * <p>Request handler threads call both methods, concurrently. A call that has to wait uses {@link
  * FilteredRecords#suspend}. A filter can see the same records more than once, because clients retry, and records that
- * it has passed can still be refused by the log.
+ * it has passed can still be refused by the log; {@link WrittenRecords#outcome} tells.
  */
 @ConsumerType
 public interface RecordFilter {
@@ -54,4 +55,16 @@ public interface RecordFilter {
     default boolean passesUnread(FetchedRecords batch, int count) {
         return false;
     }
+
+    /**
+     * Tells that this broker has begun or ceased to lead a partition of the filter's topics. The calls begin just before the filter sees its first
+     * records. They come one at a time, and before the filter sees records under the new leadership.
+     *
+     * <p>A leadership also ends with its leader epoch, with its topic, and when the topic no longer has this filter. Calls of the other methods that
+     * have begun earlier may still be running.
+     *
+     * @param partition the topic and the partition
+     * @param isLeader true at the beginning of a leadership, and false at its end
+     */
+    default void leadershipChanged(TopicPartition partition, boolean isLeader) {}
 }

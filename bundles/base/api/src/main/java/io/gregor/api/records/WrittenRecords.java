@@ -1,5 +1,6 @@
 package io.gregor.api.records;
 
+import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** The batch that a producer sends to one partition. Owned by the thread of the call. */
@@ -57,4 +58,12 @@ public interface WrittenRecords extends FilteredRecords {
     default boolean isAcknowledged() {
         return true;
     }
+
+    /**
+     * Asks what becomes of the batch after this filter. The outcome concerns the batch as the last filter leaves it, so give a filter that
+     * must know single records the lowest {@code service.ranking}.
+     *
+     * @return a stage that always completes normally, on a thread of its own, and perhaps after the producer has its response
+     */
+    CompletionStage<WriteOutcome> outcome();
 }

@@ -1,7 +1,9 @@
 package io.gregor.internal.dispatch;
 
+import io.gregor.api.records.WriteOutcome;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
@@ -43,6 +45,7 @@ public interface RecordFilters {
      * @param aborted the transactions that the consumer skips
      * @param refusal why the records must not be stored or sent
      * @param gapEnd where a filtered read has ended, if that is behind its last batch
+     * @param watcher null unless a filter has asked for the outcome of a write
      */
     record Batches(
             TopicPartition partition,
@@ -50,14 +53,15 @@ public interface RecordFilters {
             List<AbortedTransaction> aborted,
             @Nullable RecordValidationException refusal,
             boolean hasGaps,
-            @Nullable GapEnd gapEnd) {
+            @Nullable GapEnd gapEnd,
+            @Nullable Consumer<CompletionStage<WriteOutcome>> watcher) {
         /** Records of which no written one was dropped. */
         public Batches(
                 TopicPartition partition,
                 Records records,
                 List<AbortedTransaction> aborted,
                 @Nullable RecordValidationException refusal) {
-            this(partition, records, aborted, refusal, false, null);
+            this(partition, records, aborted, refusal, false, null, null);
         }
     }
 

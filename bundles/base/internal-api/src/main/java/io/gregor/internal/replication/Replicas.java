@@ -1,11 +1,13 @@
 package io.gregor.internal.replication;
 
+import io.gregor.api.records.WriteOutcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -52,6 +54,7 @@ public interface Replicas {
      * @param refusal a filter's verdict, with which the append fails unless the batch is stored already
      * @param sentBytes the size of the records before any filter
      * @param keyUnchangedSince unless negative, the append fails if a record from this offset on has the same key
+     * @param watcher unless null, gets the coming outcome before the append is acknowledged
      */
     record PartitionRecords(
             TopicIdPartition partition,
@@ -61,7 +64,8 @@ public interface Replicas {
             @Nullable RecordValidationException refusal,
             boolean hasGaps,
             int sentBytes,
-            long keyUnchangedSince) {
+            long keyUnchangedSince,
+            @Nullable Consumer<CompletionStage<WriteOutcome>> watcher) {
         /** Records without a condition. */
         public PartitionRecords(
                 TopicIdPartition partition,
@@ -71,7 +75,7 @@ public interface Replicas {
                 @Nullable RecordValidationException refusal,
                 boolean hasGaps,
                 int sentBytes) {
-            this(partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, -1);
+            this(partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, -1, null);
         }
 
         /** Records of the size in which they were sent. */
@@ -98,7 +102,15 @@ public interface Replicas {
         /** The same records, of which a filter has dropped some. */
         public PartitionRecords withGaps() {
             return new PartitionRecords(
-                    partition, records, guard, transactionVersion, refusal, true, sentBytes, keyUnchangedSince);
+                    partition,
+                    records,
+                    guard,
+                    transactionVersion,
+                    refusal,
+                    true,
+                    sentBytes,
+                    keyUnchangedSince,
+                    watcher);
         }
 
         /** Records that need no transaction verification. */
@@ -109,19 +121,49 @@ public interface Replicas {
         /** The same records with the guard of their verified transaction. */
         public PartitionRecords guardedBy(VerificationGuard verified) {
             return new PartitionRecords(
-                    partition, records, verified, transactionVersion, refusal, hasGaps, sentBytes, keyUnchangedSince);
+                    partition,
+                    records,
+                    verified,
+                    transactionVersion,
+                    refusal,
+                    hasGaps,
+                    sentBytes,
+                    keyUnchangedSince,
+                    watcher);
         }
 
         /** What the record filters have made of these records. */
         public PartitionRecords filtered(MemoryRecords changed, @Nullable RecordValidationException verdict) {
             return new PartitionRecords(
-                    partition, changed, guard, transactionVersion, verdict, false, sentBytes, keyUnchangedSince);
+                    partition,
+                    changed,
+                    guard,
+                    transactionVersion,
+                    verdict,
+                    false,
+                    sentBytes,
+                    keyUnchangedSince,
+                    watcher);
+        }
+
+        /** The same records, whose outcome a filter may have asked for. */
+        public PartitionRecords watchedBy(@Nullable Consumer<CompletionStage<WriteOutcome>> next) {
+            return new PartitionRecords(
+                    partition,
+                    records,
+                    guard,
+                    transactionVersion,
+                    refusal,
+                    hasGaps,
+                    sentBytes,
+                    keyUnchangedSince,
+                    next);
         }
 
         /** The same records as a compare-and-set. */
         public PartitionRecords ifKeyUnchangedSince(long offset) {
             return new PartitionRecords(
-                    partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, offset);
+                    partition, records, guard, transactionVersion, refusal, hasGaps, sentBytes, offset, watcher);
         }
     }
 

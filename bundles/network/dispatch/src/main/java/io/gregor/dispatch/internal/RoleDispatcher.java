@@ -142,8 +142,8 @@ public final class RoleDispatcher implements Dispatcher, RequestRouter {
     }
 
     @Override
-    public void afterBackoff(long atMostMs, CallbackRequest callback) {
-        registry.filters().afterBackoff(atMostMs, () -> later(callback));
+    public void afterBackoff(long pauseMs, CallbackRequest callback) {
+        registry.filters().afterBackoff(pauseMs, () -> later(callback));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gregor.replication.internal.request;
 
+import io.gregor.api.records.WriteOutcome;
 import io.gregor.internal.replication.ProducerLimit.ReachedException;
 import io.gregor.internal.replication.Replicas.AppendListener;
 import io.gregor.internal.replication.Replicas.PartitionRecords;
@@ -16,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
@@ -108,7 +111,7 @@ public final class RecordAppender {
                     origin,
                     local,
                     done,
-                    requiredAcks == ACKS_ALL ? acks : null);
+                    requiredAcks == ACKS_ALL || one.watcher() != null ? acks : null);
             isAppended |= result.exception().isEmpty();
             done.checked(result.logAppendSummary().recordValidationStats());
             results.add(result);
@@ -116,6 +119,12 @@ public final class RecordAppender {
             isAcknowledged &= requiredAcks != ACKS_ALL || isAcknowledged(acks, one.partition(), result);
         }
         try {
+            for (int i = 0; i < results.size(); i++) {
+                PartitionRecords one = records.get(i);
+                if (one.watcher() != null) {
+                    one.watcher().accept(outcome(acks, timeoutMs, one, results.get(i)));
+                }
+            }
             if (!isAppended && results.stream().anyMatch(RecordAppender::isBeyondLimit)) {
                 purgatories.delayProduce(REFUSAL_DELAY_MS, () -> Purgatories.respond(done::acknowledged, responses));
             } else if (isAcknowledged) {
@@ -248,6 +257,29 @@ public final class RecordAppender {
         Partition partition = partitions.online(target.topicPartition());
         UnifiedLog log = partition == null ? null : partition.log();
         return log == null ? ProduceResponse.INVALID_OFFSET : log.logStartOffset();
+    }
+
+    /** Waits for the followers as acks=all does, whatever the producer waits for. A failing disk may have taken a part of the batch. */
+    private CompletionStage<WriteOutcome> outcome(
+            Acknowledgements acks, long timeoutMs, PartitionRecords records, LogAppendResult result) {
+        if (result.exception().isPresent()) {
+            boolean isUnknown =
+                    result.error() == Errors.KAFKA_STORAGE_ERROR || result.error() == Errors.UNKNOWN_SERVER_ERROR;
+            return CompletableFuture.completedStage(
+                    isUnknown ? new WriteOutcome.Unknown() : new WriteOutcome.Refused(result.error()));
+        }
+        CompletableFuture<WriteOutcome> outcome = new CompletableFuture<>();
+        await(
+                acks,
+                timeoutMs,
+                List.of(records),
+                List.of(result),
+                List.of(ProduceResponses.of(result)),
+                settled -> outcome.complete(
+                        settled.getFirst().error == Errors.NONE
+                                ? new WriteOutcome.Committed(settled.getFirst().baseOffset)
+                                : new WriteOutcome.Unknown()));
+        return outcome;
     }
 
     private static boolean isAcknowledged(Acknowledgements acks, TopicIdPartition target, LogAppendResult result) {

@@ -60,6 +60,9 @@ public final class FilteredWrites {
             for (int i = 0; i < results.size(); i++) {
                 Batches result = results.get(i);
                 PartitionRecords filtered = records.get(i).filtered((MemoryRecords) result.records(), result.refusal());
+                if (result.watcher() != null) {
+                    filtered = filtered.watchedBy(result.watcher());
+                }
                 records.set(i, result.hasGaps() ? filtered.withGaps() : filtered);
             }
             done.run();

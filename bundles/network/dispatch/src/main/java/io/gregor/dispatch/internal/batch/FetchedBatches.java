@@ -4,6 +4,7 @@ import io.gregor.internal.dispatch.RecordFilters.GapEnd;
 import io.gregor.shared.fetch.AbortedBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -51,8 +52,11 @@ public final class FetchedBatches {
      */
     public record Limits(long recordBytes, long heapBytes, int oneRecordBytes) {}
 
-    /** The record that a filter does not let the consumer pass, and the error that it gets there. */
-    public record Stop(long offset, ApiException error) {}
+    /** The record that a filter does not let the consumer pass. The consumer gets an error there, or else waits until a time. */
+    public record Stop(
+            long offset,
+            @Nullable ApiException error,
+            @Nullable Instant until) {}
 
     /** The batches for the consumer, and where the read has ended if that is behind them. */
     public record Result(Records records, @Nullable GapEnd gapEnd) {
@@ -246,8 +250,8 @@ public final class FetchedBatches {
         return decoded;
     }
 
-    /** Ends the read before a record of the present part. Throws the stop's error if the consumer has reached it. */
-    public void stopAt(Stop at) {
+    /** Ends the read before a record of the present part. Returns whether the consumer has reached that record, and so gets nothing. */
+    public boolean stopAt(Stop at) {
         stop = at;
         decoded.endBefore(at.offset());
         taken.removeIf(one -> one.batch.baseOffset() > at.offset());
@@ -257,9 +261,7 @@ public final class FetchedBatches {
         if (cut.passed == 0 && cut.records.isEmpty()) {
             taken.remove(cut);
         }
-        if (taken.stream().noneMatch(one -> one.hasRecordFrom(fromOffset))) {
-            throw at.error();
-        }
+        return taken.stream().noneMatch(one -> one.hasRecordFrom(fromOffset));
     }
 
     /** Goes on to the next part of a large batch, if that batch may still leave as it is stored. */

@@ -3,11 +3,14 @@ package io.gregor.dispatch.internal.batch;
 import io.gregor.api.Suspendable;
 import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.FilteredRecord;
+import io.gregor.api.records.WriteOutcome;
 import io.gregor.api.records.WrittenRecords;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -45,7 +48,8 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
             TopicPartition partition,
             RequestContext context,
             @Nullable String shareGroup,
-            boolean isAcknowledged) {}
+            boolean isAcknowledged,
+            Supplier<CompletionStage<WriteOutcome>> outcome) {}
 
     public RecordsView(DecodedBatches batches, Origin origin, Supplier<AbstractConfig> settings, Suspendable call) {
         this.batches = batches;
@@ -101,11 +105,20 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
     @Override
     public void refuseFrom(FilteredRecord record, Errors error, String reason) {
         requireError(error);
+        stopAt(record, error.exception(shortened(reason)), null);
+    }
+
+    @Override
+    public void holdFrom(FilteredRecord record, Instant until) {
+        stopAt(record, null, Objects.requireNonNull(until, "until"));
+    }
+
+    private void stopAt(FilteredRecord record, @Nullable ApiException error, @Nullable Instant until) {
         DecodedRecord own = batches.own(record);
         if (batches.isBeforeFetch(own)) {
             own.hide();
         } else if (own.offset() < stopOffset()) {
-            stop = new FetchedBatches.Stop(own.offset(), error.exception(shortened(reason)));
+            stop = new FetchedBatches.Stop(own.offset(), error, until);
         }
     }
 
@@ -154,6 +167,11 @@ public final class RecordsView implements WrittenRecords, FetchedRecords {
     @Override
     public boolean isAcknowledged() {
         return origin.isAcknowledged();
+    }
+
+    @Override
+    public CompletionStage<WriteOutcome> outcome() {
+        return origin.outcome().get();
     }
 
     @Override

@@ -54,6 +54,7 @@ public final class BoundFilter {
     private volatile boolean isPlaceholder;
     private volatile boolean onTrial;
     private volatile @Nullable Object filter;
+    private volatile @Nullable FilterLeaderships leaderships;
     private volatile boolean seesRequests = true;
     private volatile boolean seesResponses = true;
 
@@ -271,6 +272,7 @@ public final class BoundFilter {
                 opened = true;
                 seesRequests = settings.kind().seesRequests(made);
                 seesResponses = settings.kind().seesResponses(made);
+                leaderships = settings.kind().seesLeaderships(made) ? new FilterLeaderships(this) : null;
                 filter = made;
             } else if (!gone) {
                 circuitBreaker.trip(apiKey, "its component could not be activated; the log has the cause");
@@ -289,6 +291,11 @@ public final class BoundFilter {
     /** Whether the filter overrides {@code filterResponse} or {@code filterRead}. True until the service object exists. */
     public boolean seesResponses() {
         return seesResponses;
+    }
+
+    /** Null unless the service object overrides {@code leadershipChanged}. */
+    public @Nullable FilterLeaderships leaderships() {
+        return leaderships;
     }
 
     /** Whether the service object exists and overrides neither method. */

@@ -19,10 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.image.MetadataImage;
+import org.apache.kafka.raft.KRaftConfigs;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.ServiceReference;
@@ -56,6 +58,7 @@ public final class FilterRegistry {
     private volatile List<FilterChain.Stage> recordStages = List.of();
     private volatile FilteredTopics filteredTopics = FilteredTopics.NONE;
     private volatile Runnable onChange = () -> {};
+    private volatile int nodeId = -1;
     private volatile Predicate<DispatchedRequest> isOfNode = request -> false;
 
     @GuardedBy("this")
@@ -106,8 +109,12 @@ public final class FilterRegistry {
         FilterWatchdog watchdog =
                 new FilterWatchdog("gregor-filter-watch-" + name, threads, clock, AllocatedBytes::ofThisThread);
         ResponseRoom room = new ResponseRoom(clock, Runtime.getRuntime().maxMemory() / RESPONSES_DIVISOR);
-        return new FilterRegistry(
+        FilterRegistry registry = new FilterRegistry(
                 source, servingStates, watchdog, waits, room, new FilterBeans(new Beans(config), name));
+        registry.nodeId = Objects.toString(config.originals().get(KRaftConfigs.NODE_ID_CONFIG), "-1")
+                .strip()
+                .transform(Integer::parseInt);
+        return registry;
     }
 
     /** Sets the work that the changing thread runs when the set of filters in use changes. */
@@ -138,6 +145,10 @@ public final class FilterRegistry {
         return topics;
     }
 
+    int nodeId() {
+        return nodeId;
+    }
+
     public FilterWatchdog watchdog() {
         return watchdog;
     }
@@ -154,9 +165,9 @@ public final class FilterRegistry {
         return turns;
     }
 
-    /** Runs brief work on the timer's thread, after a pause that keeps a consumer from spinning. */
-    public void afterBackoff(long atMostMs, Runnable work) {
-        waits.timer().after(Math.min(BACKOFF_MS, atMostMs), work);
+    /** Runs brief work on the timer's thread, after a pause. */
+    public void afterBackoff(long pauseMs, Runnable work) {
+        waits.timer().after(pauseMs, work);
     }
 
     /** See {@link RecordFilters.Source#reserveHeap}. */

@@ -9,12 +9,14 @@ import io.gregor.dispatch.internal.request.ProducedRecords;
 import io.gregor.dispatch.internal.topics.TopicNaming;
 import io.gregor.dispatch.internal.topics.UnknownTopicRefusal;
 import io.gregor.shared.messages.TopicFields;
+import io.gregor.shared.payload.BodyCopies;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -86,6 +88,11 @@ final class RequestCall implements FilteredRequest {
         }
         body = TopicNaming.unnamed(replacement, before);
         named = replacement;
+    }
+
+    @Override
+    public <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change) {
+        replaceBody(BodyCopies.edited(body(AbstractRequest.class), type, change));
     }
 
     @Override

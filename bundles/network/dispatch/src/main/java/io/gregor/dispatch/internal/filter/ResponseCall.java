@@ -6,10 +6,12 @@ import io.gregor.api.TopicNames;
 import io.gregor.dispatch.internal.request.DispatchedRequest;
 import io.gregor.dispatch.internal.request.PendingResponse;
 import io.gregor.dispatch.internal.topics.TopicNaming;
+import io.gregor.shared.payload.BodyCopies;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
@@ -86,6 +88,11 @@ final class ResponseCall implements FilteredResponse {
                 .anyMatch(error -> error != Errors.NONE
                         && !original.response(request).errorCounts().containsKey(error));
         response = PendingResponse.of(body);
+    }
+
+    @Override
+    public <T extends ApiMessage> void editBody(Class<T> type, Consumer<? super T> change) {
+        replaceBody(BodyCopies.edited(body(AbstractResponse.class), apiVersion(), type, change));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.gregor.dispatch.internal.records;
 
-import io.gregor.api.records.FetchedRecords;
 import io.gregor.api.records.RecordFilter;
-import io.gregor.api.records.WrittenRecords;
+import io.gregor.api.records.WriteOutcome;
 import io.gregor.dispatch.internal.batch.DecodedBatches;
 import io.gregor.dispatch.internal.batch.FetchedBatches;
 import io.gregor.dispatch.internal.batch.LargeBatchTurns;
@@ -19,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -53,6 +53,7 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
     private @Nullable DecodedBatches decoded;
     private @Nullable FetchedBatches fetched;
     private @Nullable Running running;
+    private @Nullable AskedOutcome asked;
     private boolean isPostponed;
     private boolean isLost;
 
@@ -222,38 +223,13 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
                         batches.partition(),
                         filters.client(),
                         group,
-                        !UnacknowledgedProducers.isUnacknowledged(request.parsedBody())),
+                        !UnacknowledgedProducers.isUnacknowledged(request.parsedBody()),
+                        this::outcome),
                 () -> filters.topics().settings(filter, object, topic),
                 call);
         Running begun = new Running(call, view, decoded());
         running = begun;
-        return after(begun, call.run(() -> show(filter, object, view), true));
-    }
-
-    private void show(BoundFilter filter, RecordFilter object, RecordsView view) {
-        ApiException fault = unreadable;
-        if (fault == null && filters.isWrite()) {
-            object.filterWrite(view);
-        } else if (fault == null) {
-            object.filterRead(view);
-        } else if (!passesUnread(object, view)) {
-            view.refuse(Errors.forException(fault), String.valueOf(fault.getMessage()));
-            if (!filters.isWrite()) { // a Fetch response has no field for the reason
-                filter.circuitBreaker()
-                        .log(
-                                request.apiKey(),
-                                "a stored batch of partition=" + batches.partition() + " cannot be decoded: "
-                                        + fault.getMessage());
-            }
-        }
-    }
-
-    private boolean passesUnread(RecordFilter filter, RecordsView view) {
-        int count =
-                Math.max(0, Objects.requireNonNullElse(decoded().firstBatch().countOrNull(), 0));
-        return filters.isWrite()
-                ? filter.passesUnread((WrittenRecords) view, count)
-                : filter.passesUnread((FetchedRecords) view, count);
+        return after(begun, call.run(new RecordCall(filters, filter, object, view, decoded(), unreadable), true));
     }
 
     private @Nullable Progress after(Running ended, Outcome outcome) {
@@ -268,8 +244,9 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
                         && !filter.settings().check().isEmpty()) {
                     filter.noteRefusal(request, batches.partition());
                 }
-                if (fetched != null) {
-                    ended.view().stop().ifPresent(fetched::stopAt);
+                FetchedBatches.Stop stop = ended.view().stop().orElse(null);
+                if (fetched != null && stop != null && fetched.stopAt(stop)) {
+                    yield reached(stop);
                 }
                 running = null;
                 yield pass(filter);
@@ -281,6 +258,20 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
             case SUSPENDED -> Progress.SUSPENDED;
             case ABANDONED -> Progress.ABANDONED;
         };
+    }
+
+    private Progress reached(FetchedBatches.Stop stop) {
+        if (stop.error() != null) {
+            throw stop.error();
+        }
+        request.ensureNotes().holdUntil(Objects.requireNonNull(stop.until()));
+        end(MemoryRecords.EMPTY, null, null);
+        return Progress.FINISHED;
+    }
+
+    private CompletionStage<WriteOutcome> outcome() {
+        asked = asked == null ? new AskedOutcome(request) : asked;
+        return asked.forFilter();
     }
 
     private @Nullable Progress pass(BoundFilter filter) {
@@ -304,6 +295,10 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
         decoded = null;
         fetched = null;
         running = null;
+        if (asked != null) {
+            asked.repeat();
+            asked = null;
+        }
         passed.clear();
         filters = filters.current();
         return null;
@@ -357,7 +352,8 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
                 List.of(),
                 refusal,
                 refusal == null && decoded != null && decoded.hasGaps(),
-                gapEnd);
+                gapEnd,
+                asked);
         decoded = null;
         fetched = null;
         running = null;
@@ -367,7 +363,8 @@ final class PartitionExecution implements FilterCall.Owner, LargeBatchTurns.Wait
     void copyRecords() {
         MemoryRecords copy = MemoryRecords.readableRecords(
                 ByteBuffer.wrap(Utils.toArray(((MemoryRecords) batches.records()).buffer())));
-        batches = new Batches(batches.partition(), copy, List.of(), batches.refusal(), batches.hasGaps(), null);
+        batches = new Batches(
+                batches.partition(), copy, List.of(), batches.refusal(), batches.hasGaps(), null, batches.watcher());
         if (decoded != null && unreadable != null) {
             decoded = DecodedBatches.unread(copy);
         } else if (decoded != null) {

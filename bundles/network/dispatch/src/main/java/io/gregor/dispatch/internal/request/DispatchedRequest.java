@@ -257,7 +257,8 @@ public sealed class DispatchedRequest
     @Override
     public void afterBackoff(int maxWaitMs, Runnable work) {
         long waitedMs = TimeUnit.NANOSECONDS.toMillis(dispatcher.nowNs() - receivedNs());
-        dispatcher.afterBackoff(Math.max(0, maxWaitMs - waitedMs), new CallbackRequest(this, work));
+        long pauseMs = notes() == null ? RequestNotes.BACKOFF_MS : ensureNotes().pauseMs();
+        dispatcher.afterBackoff(Math.max(0, Math.min(pauseMs, maxWaitMs - waitedMs)), new CallbackRequest(this, work));
     }
 
     @Override

@@ -17,7 +17,7 @@ public interface Dispatcher {
     RecordFilters recordFilters(DispatchedRequest request, MetadataImage image);
 
     /** See {@link RecordFilters.Source}. */
-    void afterBackoff(long atMostMs, CallbackRequest callback);
+    void afterBackoff(long pauseMs, CallbackRequest callback);
 
     /** See {@link RecordFilters.Source}. */
     int reserveHeap(DispatchedRequest request, String topic, int wantedBytes);

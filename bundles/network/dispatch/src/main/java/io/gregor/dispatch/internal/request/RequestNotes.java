@@ -2,10 +2,13 @@ package io.gregor.dispatch.internal.request;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.gregor.internal.outcome.FilterRefusal;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * refused or closed, the time in filters, and the release of filtered records. Handed from thread to thread with the request.
  */
 public final class RequestNotes {
+    /** The pause that keeps a consumer from spinning, if that consumer gets no further. */
+    static final long BACKOFF_MS = 200;
+
     public @Nullable JsonNode request;
 
     public @Nullable JsonNode response;
@@ -48,6 +54,7 @@ public final class RequestNotes {
     AbstractResponse watchedResponse;
 
     private @Nullable Function<String, @Nullable String> closures;
+    private @Nullable Instant heldUntil;
     private long conversionNs;
     private long temporaryMemoryBytes;
 
@@ -85,6 +92,17 @@ public final class RequestNotes {
             partitions.add(emptied);
         }
         refusal = new FilterRefusal(filter, check, partitions);
+    }
+
+    /** Notes that a filter holds a partition back until this time. */
+    public void holdUntil(Instant until) {
+        heldUntil = heldUntil == null || until.isBefore(heldUntil) ? until : heldUntil;
+    }
+
+    /** Returns how long a fetch without records should wait. A time in the past must not let the consumer spin. */
+    long pauseMs() {
+        long heldMs = heldUntil == null ? 0 : TimeUnit.MILLISECONDS.convert(Duration.between(Instant.now(), heldUntil));
+        return heldMs <= 0 ? BACKOFF_MS : Math.max(heldMs, BACKOFF_MS / 10);
     }
 
     /** Counts a topic that the handler does not get to see. */

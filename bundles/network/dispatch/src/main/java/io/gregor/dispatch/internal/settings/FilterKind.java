@@ -8,6 +8,7 @@ import io.gregor.api.records.RecordFilter;
 import io.gregor.api.records.WrittenRecords;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.common.TopicPartition;
 
 /** The two interfaces of filters. Each has a method for the way from the client, and one for the way back. */
 public enum FilterKind {
@@ -26,6 +27,11 @@ public enum FilterKind {
                 : overrides(filter, "filterRead", FetchedRecords.class);
     }
 
+    /** Whether a record filter wants to know the leaderships of its partitions. */
+    public boolean seesLeaderships(Object filter) {
+        return this == RECORDS && overrides(filter, "leadershipChanged", TopicPartition.class, boolean.class);
+    }
+
     /** The defaults of its annotation. */
     FilterBudget defaults() {
         long limitNs = TimeUnit.SECONDS.toNanos(5);
@@ -37,9 +43,9 @@ public enum FilterKind {
     }
 
     /** Assumes so if reflection fails. */
-    private static boolean overrides(Object filter, String method, Class<?> parameter) {
+    private static boolean overrides(Object filter, String method, Class<?>... parameters) {
         try {
-            Class<?> declaring = filter.getClass().getMethod(method, parameter).getDeclaringClass();
+            Class<?> declaring = filter.getClass().getMethod(method, parameters).getDeclaringClass();
             return declaring != RequestFilter.class && declaring != RecordFilter.class;
         } catch (NoSuchMethodException | LinkageError unknown) {
             return true;

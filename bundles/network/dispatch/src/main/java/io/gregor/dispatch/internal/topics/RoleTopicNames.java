@@ -22,6 +22,11 @@ public final class RoleTopicNames implements TopicNames {
         metadata.compareAndSet(served, null);
     }
 
+    /** Null while the role has no metadata. */
+    public @Nullable ServedMetadata served() {
+        return metadata.get();
+    }
+
     @Override
     public Optional<String> name(Uuid topicId) {
         if (topicId.equals(Uuid.METADATA_TOPIC_ID)) {

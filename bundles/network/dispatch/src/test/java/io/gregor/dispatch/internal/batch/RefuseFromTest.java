@@ -9,6 +9,7 @@ import io.gregor.testing.FakeFetchedRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.PolicyViolationException;
@@ -113,7 +114,7 @@ class RefuseFromTest {
         FakeFetchedRecords call = FakeFetchedRecords.of("t");
         RecordsView view = new RecordsView(
                 read.decoded(),
-                new RecordsView.Origin(call.partition(), call.context(), shareGroup, true),
+                new RecordsView.Origin(call.partition(), call.context(), shareGroup, true, CompletableFuture::new),
                 call::settings,
                 call);
         for (FilteredRecord record : view) {
@@ -126,7 +127,9 @@ class RefuseFromTest {
         }
         view.requirePassed();
         read.decoded().commit();
-        view.stop().ifPresent(read::stopAt);
+        view.stop().filter(read::stopAt).ifPresent(reached -> {
+            throw reached.error();
+        });
     }
 
     private static MemoryRecords batch(long offset, String letters) {

@@ -26,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.AbstractConfig;
 import org.jspecify.annotations.Nullable;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -44,6 +45,11 @@ public final class PluginConfigurations {
     private final TargetedConfigurations entries;
     private final CfgSecrets secrets;
     private final BooleanSupplier isSigned;
+    private final Supplier<@Nullable AbstractConfig> nodeFile;
+
+    /** The values of {@link #given} with their references resolved. They are known only so that texts can hide them. */
+    private final Map<Bundle, List<Map<String, String>>> resolved = new WeakHashMap<>();
+
     private final Map<Bundle, CfgValues> given = new ConcurrentHashMap<>();
     private final Map<Bundle, List<Recipient>> components = new WeakHashMap<>();
 
@@ -53,9 +59,15 @@ public final class PluginConfigurations {
     /** The values that a rollout tries in the place of those of the files, by PID. Empty ones stand for a deleted file. */
     private Map<String, Optional<Map<String, String>>> tried = Map.of();
 
-    /** The supplier tells whether plugins need a signature. */
+    /** The first supplier tells whether plugins need a signature, and the second has the node's config providers. */
     public PluginConfigurations(
-            BundleContext context, Path home, JarIntake intake, CfgSecrets secrets, BooleanSupplier isSigned) {
+            BundleContext context,
+            Path home,
+            JarIntake intake,
+            CfgSecrets secrets,
+            BooleanSupplier isSigned,
+            Supplier<@Nullable AbstractConfig> nodeFile) {
+        this.nodeFile = nodeFile;
         this.isSigned = isSigned;
         this.secrets = secrets;
         folder = new CfgFolder(DeployFolder.of(home).folder(), intake);
@@ -184,13 +196,16 @@ public final class PluginConfigurations {
                                 !Collections.disjoint(one.pids(), values.byPid().keySet())))
                 .forEach(pid -> byPid.put(pid, Map.of()));
         CfgChoice.pids(recipients.stream().filter(Recipient::isRequired)).forEach(byPid::remove);
+        List<Map<String, String>> files = new ArrayList<>();
         for (Map.Entry<String, Map<String, String>> one : values.byPid().entrySet()) {
+            files.add(new CfgReferences(nodeFile.get()).resolve(one.getKey(), one.getValue()));
             byPid.put(
                     one.getKey(),
-                    new SteeringKeys(one.getKey(), recipients).properties(one.getValue(), isSigned.getAsBoolean()));
+                    new SteeringKeys(one.getKey(), recipients).properties(files.getLast(), isSigned.getAsBoolean()));
         }
         Bundle bundle = Objects.requireNonNull(plugin.bundle());
         given.put(bundle, values);
+        resolved.put(bundle, files);
         publishSecrets();
         try {
             entries.put(bundle, byPid);
@@ -260,8 +275,10 @@ public final class PluginConfigurations {
     }
 
     private void publishSecrets() {
-        secrets.replace(given.values().stream()
-                .flatMap(values -> values.byPid().values().stream())
+        resolved.keySet().retainAll(given.keySet());
+        secrets.replace(Stream.concat(
+                        given.values().stream().flatMap(values -> values.byPid().values().stream()),
+                        resolved.values().stream().flatMap(List::stream))
                 .distinct()
                 .toList());
     }

@@ -78,7 +78,10 @@ public record DeployerParts(
         BooleanSupplier isSigned =
                 () -> SignatureRule.isRequired(state.start().settings().get());
         ConfiguredStart starts = new ConfiguredStart(
-                new PluginConfigurations(context, home, intake, secrets, isSigned), installer, readinessCheck);
+                new PluginConfigurations(
+                        context, home, intake, secrets, isSigned, state.start().settings()::get),
+                installer,
+                readinessCheck);
         return new DeployerParts(
                 time,
                 calls,
