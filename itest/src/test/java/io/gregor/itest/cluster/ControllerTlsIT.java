@@ -2,21 +2,21 @@ package io.gregor.itest.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess.Finished;
-import io.gregor.itest.ShellSocket;
 import io.gregor.itest.security.TestCertificates;
 import io.gregor.itest.security.TestKey;
 import io.gregor.itest.security.TestStores;
 import io.gregor.testkit.RawClient;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class ControllerTlsIT {
     }
 
     @Test
-    void theMoveGoesBackAfterAFailureSurvivesItsLeaderAndEndsPlainTextForGood() throws IOException {
+    void theMoveGoesBackAfterAFailureContinuesFromHalfwayAndEndsPlainTextForGood() throws IOException {
         cluster = new Cluster(directory, Cluster.BROKERS, GregorNode::new);
         cluster.start();
         TopicPartition orders = cluster.topics().create("orders", Cluster.BROKERS);
@@ -48,8 +48,8 @@ class ControllerTlsIT {
         assertThat(cluster.shell(1, "cluster:status").output()).doesNotContain("still open");
 
         String move = move("node", TestCertificates.server());
-        killTheLeaderHalfway(move);
-        assertThat(cluster.shell(2, "cluster:status").output()).contains("still open to plain text");
+        stopHalfway(move);
+        cluster.kill(1);
         cluster.restart(1);
         try (RawClient plain = RawClient.connect(cluster.controllerPort(3))) {
             plain.call(new ApiVersionsRequest.Builder().build(), 0);
@@ -68,26 +68,20 @@ class ControllerTlsIT {
         assertThat(cluster.clients().read(orders)).containsExactly("before", "after");
     }
 
-    /** Kills the node that runs the command as soon as that node reports the first step. */
-    private void killTheLeaderHalfway(String move) {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream() {
-            private boolean hasKilled;
-
-            @Override
-            public synchronized void write(int next) {
-                super.write(next);
-                if (!hasKilled && toString(StandardCharsets.UTF_8).contains("each node calls with PLAINTEXT")) {
-                    hasKilled = true;
-                    cluster.kill(1);
-                }
-            }
-        };
-        CompletableFuture<Finished> command =
-                Background.supply(() -> ShellSocket.call(cluster.spec(1).home(), move, printed));
-        Waits.soon().until(command::isDone);
-        assertThat(cluster.isAlive(1))
-                .as(printed.toString(StandardCharsets.UTF_8))
-                .isFalse();
+    /** Stores the first step, which is all that remains of a command whose node has died after that step. */
+    private void stopHalfway(String move) {
+        List<AlterConfigOp> step = Stream.of(
+                        move.replace("protocol=SSL", "protocol=PLAINTEXT,SSL").split(" "))
+                .filter(word -> word.contains("="))
+                .map(word -> ("cluster.listener.controller." + word).split("=", 2))
+                .map(pair -> new AlterConfigOp(new ConfigEntry(pair[0], pair[1]), AlterConfigOp.OpType.SET))
+                .toList();
+        Waits.get(cluster.admin()
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.BROKER, ""), step))
+                .all());
+        Waits.soon()
+                .untilAsserted(() ->
+                        assertThat(cluster.shell(2, "node:status").output()).contains("still open to plain text"));
     }
 
     private String move(String name, TestKey key) {

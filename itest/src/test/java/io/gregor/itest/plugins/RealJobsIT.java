@@ -75,7 +75,7 @@ class RealJobsIT {
             assertThat(readUpTo(consumer, "d")).containsExactly("a", "b", "c", "d");
         }
 
-        assertThat(node.shell("topic:delete events --yes").status()).isZero();
+        assertThat(node.shell("topic:delete events --force").status()).isZero();
         assertThat(node.shell("topic:create events").status()).isZero();
         write("all", "events", "id", "a", "e");
         try (var consumer = reader("events")) {
