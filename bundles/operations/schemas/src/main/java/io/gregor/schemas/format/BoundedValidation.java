@@ -1,6 +1,7 @@
 package io.gregor.schemas.format;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BigIntegerNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -20,6 +21,7 @@ import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.path.NodePath;
 import com.networknt.schema.vocabulary.Vocabularies;
 import com.networknt.schema.vocabulary.Vocabulary;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -98,6 +100,8 @@ final class BoundedValidation extends ExecutionContext {
     private static Keyword paid(Keyword keyword) {
         return switch (keyword.getValue()) {
             case "uniqueItems" -> new Prepared(keyword, BoundedValidation::payForItems);
+            case "minimum", "maximum", "exclusiveMinimum", "exclusiveMaximum" ->
+                new Prepared(keyword, BoundedValidation::whole);
             case "multipleOf" -> new Prepared(keyword, BoundedValidation::exact);
             default -> keyword;
         };
@@ -109,6 +113,19 @@ final class BoundedValidation extends ExecutionContext {
         Map<Integer, Long> alike = new HashMap<>();
         list.forEach(item -> budget.spend(alike.merge(item.hashCode(), 1L, Long::sum)));
         return list;
+    }
+
+    /** For the type integer, the library would convert a number such as 1E22 to a long before it compares. */
+    private static JsonNode whole(JsonNode value) {
+        double number = value.doubleValue();
+        if (!value.isFloatingPointNumber() || Math.abs(number) < Long.MAX_VALUE * 1.0) {
+            return value;
+        }
+        // The digits of 1E999999999 would fill the heap.
+        return BigIntegerNode.valueOf(
+                Double.isFinite(number)
+                        ? value.bigIntegerValue()
+                        : BigInteger.valueOf(number > 0 ? 1 : -1).shiftLeft(Double.MAX_EXPONENT + 1));
     }
 
     /** The library would divide a large integer as a double. */

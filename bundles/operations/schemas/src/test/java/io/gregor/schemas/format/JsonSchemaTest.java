@@ -46,6 +46,26 @@ class JsonSchemaTest {
                 .doesNotContain("secret");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "maximum, 9223372036854775807, 1E22, field=",
+        "maximum, 9223372036854775807, 9223372036854775808.0, field=",
+        "maximum, 100, 1E64, field=",
+        "maximum, 100, 1E400, field=",
+        "maximum, 100, 1E2, passes",
+        "maximum, 100, -1E22, passes",
+        "minimum, -9223372036854775808, -1E22, field=",
+        "minimum, 1, 1E64, passes",
+        "exclusiveMaximum, 100, 1E64, field=",
+        "exclusiveMinimum, 9223372036854775807, 1E22, passes"
+    })
+    void integerWithAnExponentIsComparedByItsValue(String keyword, String limit, String number, String expected) {
+        CompiledSchema schema =
+                compile("{\"properties\":{\"id\":{\"type\":\"integer\",\"%s\":%s}}}".formatted(keyword, limit));
+
+        assertThat(verdict(schema, "{\"id\":" + number + "}", Wanted.NOTHING)).startsWith(expected);
+    }
+
     /** Wanting all fields leaves the verdict to the library. */
     @Test
     void streamingCheckAgreesWithTheLibrary() {
