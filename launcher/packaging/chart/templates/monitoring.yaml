@@ -23,6 +23,8 @@ spec:
 {{- range $groups }}
 {{- range .rules }}
 {{- $_ := set . "expr" (printf `(%s) and on (job) label_replace(vector(1), "job", %q, "", "")` .expr $job) }}
+{{- /* The Prometheus Operator routes an alert by its namespace, which an aggregation by job drops. */}}
+{{- $_ := set . "labels" (merge (dict "namespace" $.Release.Namespace) (.labels | default dict)) }}
 {{- end }}
 {{- end }}
 ---

@@ -86,8 +86,8 @@ check_options() {
     case $option in
       -Djava.security.properties=*) options+=("$option") ;;
       -Djava.security.manager | -Djava.security.manager=*) manager=$option ;;
-      -XX:Flags=* | -XX:VMOptionsFile=*) ;;
-      -XX:*) flags+=("$option") ;;
+      -XX:Flags=* | -XX:VMOptionsFile=* | -Xlog* | -cp | -classpath | -p) ;; # these open files, or take the next word
+      -[Xa-z]*) flags+=("$option") ;;
     esac
   done
   set +f
@@ -95,14 +95,14 @@ check_options() {
   ((${#flags[@]} == 0)) || is_given '-XX:[+]IgnoreUnrecognizedVMOptions' || check_flags "${flags[@]}"
 }
 
-# Fails if Java refuses one of these -XX flags. A made-up last flag ends the JVM once it has read the others, so it takes
+# Fails if Java refuses one of these flags. A made-up last flag ends the JVM once it has read the others, so it takes
 # neither the node's memory nor its ports and files.
 # All flags are unlocked, because a file of options may do that for the node.
 check_flags() {
   local refusal end=EndOfOptions
   refusal=$(
     unset "${java_variables[@]}"
-    "$java" -XX:+Unlock{Diagnostic,Experimental}VMOptions "$@" "-XX:+$end" 2>&1 | grep -m 1 "VM option '"
+    "$java" -XX:+Unlock{Diagnostic,Experimental}VMOptions "$@" "-XX:+$end" 2>&1 | grep -m 1 -E "VM option '|^Unrecognized option|^Invalid|no longer a supported"
   ) || true
   [[ -z $refusal || $refusal == *"'$end'"* ]] || refuse_option "$refusal"
 }

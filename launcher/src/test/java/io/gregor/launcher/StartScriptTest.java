@@ -243,7 +243,14 @@ class StartScriptTest extends StartScriptRig {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-XX:-UseBiasedLocking", "-XX:MaxGCPauseMillis=soon", "-Djava.security.manager=allow"})
+    @ValueSource(
+            strings = {
+                "-XX:-UseBiasedLocking",
+                "-Xnoagent",
+                "-d64",
+                "-XX:MaxGCPauseMillis=soon",
+                "-Djava.security.manager=allow"
+            })
     void checkNamesAnOptionThatJavaRefuses(String option) throws Exception {
         String variables = "JAVA_HOME=" + System.getProperty("java.home") + " KAFKA_OPTS='-XX:+UseG1GC " + option + "'";
 
