@@ -105,6 +105,7 @@ public final class ListenerLayout {
 
     private ListenerLists withCluster(ListenerLists beneath) {
         Placeholders broker = new Placeholders(file.nodeId(), () -> InterBrokerHost.of(file, cluster, own, beneath));
+        boolean isBroker = file.roles().contains(Role.BROKER);
         ListenerLists next = beneath;
         for (String name : ClusterListener.names(cluster.keySet())) {
             ClusterListener listener = ClusterListener.of(name, cluster);
@@ -112,9 +113,7 @@ public final class ListenerLayout {
                     name, Collections.min(listener.parts().keySet()));
             if (beneath.controllers().contains(name)) {
                 next = withControllers(next, listener, broker);
-            } else if (!file.roles().contains(Role.BROKER)) {
-                continue;
-            } else if (listener.isDecided()) {
+            } else if (isBroker && listener.isDecided()) {
                 next = define(next, ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.ADDRESS), () -> {
                     Optional<ListenerEntry> entry = listener.entryOf(broker);
                     if (entry.isEmpty() && name.equals(InterBrokerHost.listener(file, own))) {
@@ -125,7 +124,7 @@ public final class ListenerLayout {
                     entry.ifPresent(present -> clusterSettings.putAll(listener.settingsOf(broker)));
                     return entry;
                 });
-            } else if (beneath.entry(name).isPresent()) {
+            } else if (isBroker && beneath.entry(name).isPresent()) {
                 try {
                     clusterSettings.putAll(listener.settingsOf(broker));
                 } catch (ConfigException invalid) {

@@ -23,12 +23,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Gets and applies the revisions of the record that this node lacks, and knows why it cannot. Shared: one thread at a time calls
  * {@link #apply}, and any thread the rest.
  */
 final class MissedRollouts {
+    private static final Logger LOGGER = LoggerFactory.getLogger(MissedRollouts.class);
+
     private final RolloutHost host;
     private final PluginRecordKeeper keeper;
     private final PluginRecordCalls calls;
@@ -115,7 +119,8 @@ final class MissedRollouts {
      */
     boolean apply(Supplier<List<Integer>> brokers) {
         acceptChangesByHand();
-        List<Revision> due = due(compare());
+        Map<Revision, Standing> standings = compare();
+        List<Revision> due = due(standings);
         problems.keySet().retainAll(due);
 
         if (due.isEmpty() || rollouts.isInProgress()) {
@@ -134,6 +139,13 @@ final class MissedRollouts {
         List<Revision> left = due.stream()
                 .filter(one -> missing.containsKey(one) || refused.containsKey(one.rollout()))
                 .toList();
+        due.stream()
+                .filter(one -> !left.contains(one)
+                        && Objects.requireNonNull(standings.get(one)).kind() == Kind.RESTORED)
+                .forEach(one -> LOGGER.warn(
+                        "deploy/ had an earlier version again, as after a restore, so the rolled-out version has replaced it:"
+                                + " name={}; to go back, roll the earlier version out, or copy it while the node runs",
+                        one.subject()));
         withdraw(left.stream()
                 .filter(one -> !wait.holdsClients() || !missing.containsKey(one))
                 .toList());
