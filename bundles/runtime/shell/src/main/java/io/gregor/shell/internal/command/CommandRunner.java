@@ -5,6 +5,7 @@ import io.gregor.shared.text.PrintableStream;
 import io.gregor.shell.internal.gogo.Conversation;
 import io.gregor.shell.internal.gogo.LineParser;
 import io.gregor.shell.internal.gogo.LineResults;
+import io.gregor.shell.internal.gogo.Redirections;
 import io.gregor.shell.internal.gogo.Variables;
 import io.gregor.shell.internal.output.StatusException;
 import java.io.FilterOutputStream;
@@ -80,21 +81,23 @@ public final class CommandRunner implements CommandLine {
         WatchedOutput watched = new WatchedOutput(errors);
         try (PrintStream out = PrintableStream.ofLines(output);
                 PrintStream err = PrintableStream.ofMessages(watched);
+                Redirections redirections = new Redirections(caller::resolve);
                 CommandSession session = processor.createSession(InputStream.nullInputStream(), out, err)) {
             session.put("SCOPE", NO_SCOPE);
             session.put(CommandSession.OPTION_NO_GLOB, true);
             caller.enter(session);
             CommandNames.add(session, pages.ofPlugins());
             session.put(CheckedCommand.ERRORS, err);
+            session.put(Redirections.VARIABLE, redirections);
             if (output instanceof Abandonment client) {
                 session.put(Abandonment.VARIABLE, client);
             }
-            LineParser parser = new LineParser();
+            LineParser parser = new LineParser(redirections);
             Variables variables = new Variables(session, parser);
             Optional<Conversation> conversation = Optional.ofNullable(call.conversation());
             int status = reportingFailure(session, err, () -> {
                 conversation.ifPresent(variables::restore);
-                return execute(session, call, parser, watched);
+                return execute(session, call, parser, redirections, watched);
             });
             conversation.ifPresent(own -> variables.keep(own, err));
             return status;
@@ -102,7 +105,9 @@ public final class CommandRunner implements CommandLine {
     }
 
     /** Runs a line in steps, because Gogo would go on after a broken pipe, or after a failure of Felix's commands. */
-    private int execute(CommandSession session, Call call, LineParser parser, WatchedOutput errors) throws Exception {
+    private int execute(
+            CommandSession session, Call call, LineParser parser, Redirections redirections, WatchedOutput errors)
+            throws Exception {
         CommandNames names = CommandNames.of(session);
         String first = call.arguments().get(0);
         if (call.isLine()) {
@@ -110,14 +115,13 @@ public final class CommandRunner implements CommandLine {
         } else if (!bindCall(session, names, call.arguments())) {
             return refuseName(first, names, (PrintStream) session.get(CheckedCommand.ERRORS));
         }
-        LineResults results = new LineResults(session.getConsole());
+        LineResults results = new LineResults(session.getConsole(), redirections, errors::hasFelixFailed);
         session.setJobListener(results);
         for (Program step : parser.steps(call.isLine() ? withPercents(first) : Variables.CALL, call.conversation())) {
-            errors.isWritten = false;
+            errors.begin(call.isLine() ? step.tokens().get(0).toString() : first);
             session.execute(step);
-            // Felix's commands print their errors and return normally.
-            String typed = call.isLine() ? step.tokens().get(0).toString() : first;
-            if (results.hasBrokenPipe() || (errors.isWritten && typed.startsWith("felix:"))) {
+            results.requireWritten();
+            if (results.hasBrokenPipe() || errors.hasFelixFailed()) {
                 return FAILED;
             }
             if (session.get(CheckedCommand.STATUS) instanceof Integer status) {
@@ -230,12 +234,22 @@ public final class CommandRunner implements CommandLine {
                 String.valueOf(failed instanceof InvocationTargetException ? failed.getCause() : failed));
     }
 
-    /** Remembers whether anything was written. */
+    /** Notices the failure of a command of Felix, which prints its error and returns normally. */
     private static final class WatchedOutput extends FilterOutputStream {
         private volatile boolean isWritten;
+        private volatile boolean isOfFelix;
 
         WatchedOutput(OutputStream out) {
             super(out);
+        }
+
+        void begin(String command) {
+            isWritten = false;
+            isOfFelix = command.startsWith("felix:");
+        }
+
+        boolean hasFelixFailed() {
+            return isWritten && isOfFelix;
         }
 
         @Override

@@ -28,8 +28,27 @@ record NameHints(Collection<String> names) {
             ".*:(list|show|status|lag|read|search|explain|partitions|settings|offsets|members|top|test|help|lb|headers|info)");
     private static final Pattern ADDS = Pattern.compile(".*:(add|create|set|write|enable|try|threads|level)");
 
-    /** The words of Kafka's tools and of kcat, in the order in which they are tried. */
-    private static final List<Map.Entry<String, String>> KAFKAS = List.of(
+    /** The words of Karaf, of Kafka's tools and of kcat, in the order in which they are tried. */
+    private static final List<Map.Entry<String, String>> FOREIGN = List.of(
+            entry("bundle:diag|diag", "plugin:show"),
+            entry("bundle:headers", "felix:headers"),
+            entry("bundle:start", "felix:start"),
+            entry("bundle:(stop|restart)", "felix:stop"),
+            entry("bundle:refresh", "felix:refresh"),
+            entry("bundle:resolve", "felix:resolve"),
+            entry("bundle:find-class", "felix:which"),
+            entry("(bundle|feature|kar):(install|update)|bundle:watch", "plugin:rollout"),
+            entry("(bundle|feature|kar):uninstall", "plugin:remove"),
+            entry("bundle:(services|capabilities|requirements)|package:.*|service:.*", "felix:inspect"),
+            entry("bundle:.*|la", "felix:lb"),
+            entry("(feature|kar):.*", "plugin:list"),
+            entry("scr:(components|details)", "scr:list"),
+            entry("log:(set|get|list)", "log:level"),
+            entry("log:(display|tail|exception-display)", "felix:log"),
+            entry("config:(edit|update|property-(set|append))", "config:set"),
+            entry("config:(property-)?delete", "config:unset"),
+            entry("config:property-(get|list)", "config:show"),
+            entry("(shell|system):(info|version|name)", "node:show"),
             entry("(cluster|broker|node)s?:(health|state|check)|(brokers?:)?(status|health)", "cluster:status"),
             entry(
                     "(broker|node|cluster|controller|quorum|metadata-quorum|metadata)s?(:(list|ls|describe|info|show|status))?",
@@ -62,11 +81,11 @@ record NameHints(Collection<String> names) {
             entry("changes?:(rollback|revert)", "change:undo"),
             entry("(journal|history)(:.*)?|(.*:)?(rollback|revert)", "change:list"));
 
-    /** Returns the command for a word of Kafka, or else one with a similar spelling, or with the same scope or function. */
+    /** Returns the command for a word of Karaf or Kafka, or else one with a similar spelling, or with the same scope or function. */
     Optional<String> nearest(String name) {
         String typed = name.toLowerCase(Locale.ROOT).replaceAll("^kafka-|\\.sh$", "");
         Comparator<String> bySpelling = Comparator.comparingInt(one -> EditDistance.between(typed, one));
-        return KAFKAS.stream()
+        return FOREIGN.stream()
                 .filter(word -> typed.matches(word.getKey()))
                 .map(Map.Entry::getValue)
                 .filter(names::contains)

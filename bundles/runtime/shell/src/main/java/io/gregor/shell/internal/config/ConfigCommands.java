@@ -4,6 +4,7 @@ import io.gregor.internal.change.LiveConfig;
 import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.rollout.RolloutKind;
 import io.gregor.internal.shell.Need;
+import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.shell.JsonNames;
 import io.gregor.shell.internal.command.Command;
@@ -13,6 +14,7 @@ import io.gregor.shell.internal.output.Details;
 import io.gregor.shell.internal.output.Output;
 import io.gregor.shell.internal.rollout.RolloutCommands;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -82,7 +84,13 @@ public final class ConfigCommands implements CommandSet {
         CurrentSettings current = changes.current();
         ConfigEdit edit = new ConfigEdit(current, scope);
         values.forEach(edit::set);
-        for (String key : deleted) {
+        for (String typed : deleted) {
+            // Everywhere else, a listener's name is shown in upper case.
+            String lowerCase = typed.toLowerCase(Locale.ROOT);
+            String key = ListenerLayoutKeys.contain(lowerCase)
+                            && !current.stored(scope).containsKey(typed)
+                    ? lowerCase
+                    : typed;
             if (values.containsKey(key)) {
                 throw new IllegalArgumentException("key=" + key + " is both set and unset, give it once");
             }

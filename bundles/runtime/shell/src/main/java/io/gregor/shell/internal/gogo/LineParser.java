@@ -18,6 +18,12 @@ public final class LineParser {
     private static final int MAX_DEPTH = 32;
 
     private final IdentityHashMap<Object, String> closures = new IdentityHashMap<>();
+    private final Redirections redirections;
+
+    /** Parses lines whose output files these redirections write. */
+    public LineParser(Redirections redirections) {
+        this.redirections = redirections;
+    }
 
     /**
      * Returns the parts of a line between its semicolons and line breaks. An unfinished line of a conversation has none.
@@ -71,6 +77,11 @@ public final class LineParser {
                 Parser.Closure parsed = super.closure();
                 closures.put(parsed.program(), parsed.toString());
                 return parsed;
+            }
+
+            @Override
+            public Parser.Statement statement() {
+                return redirections.rewritten(super.statement());
             }
         };
     }

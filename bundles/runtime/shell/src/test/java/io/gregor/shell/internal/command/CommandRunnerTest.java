@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.shell.internal.request.ConnectionCommands;
 import io.gregor.shell.internal.request.HandlerCommands;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +18,13 @@ import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Parameter;
+import org.apache.felix.service.command.Process;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,6 +53,10 @@ class CommandRunnerTest {
 
         public void warn() {
             System.err.println("warned");
+        }
+
+        public void miss() {
+            Process.Utils.current().error(1);
         }
 
         public void print() {
@@ -128,6 +137,40 @@ class CommandRunnerTest {
         assertThat(run("sample:list a client=kcat b~c * 8 --x=y://z:0,-1"))
                 .isEqualTo("0 a+client=kcat+b~c+*+8+--x=y://z:0,-1\n");
         assertThat(run("sample:print")).isEqualTo("0 printed\n");
+    }
+
+    @Test
+    void redirectionWritesWhatACommandReturnsOrPrints(@TempDir Path folder) {
+        assertThat(runIn(folder, "sample:list old > out; sample:list a b > out; sample:print >> out"))
+                .isEqualTo("0 ");
+        assertThat(runIn(folder, "name = out; sample:print | sample:list piped >> $name"))
+                .isEqualTo("0 ");
+        assertThat(runIn(folder, "f = { sample:list $1 >> 'out' }; f nested")).isEqualTo("0 ");
+
+        assertThat(folder.resolve("out")).hasContent("a+b\nprinted\npiped\nnested\n");
+    }
+
+    @Test
+    void commandThatFailsLeavesTheFileAlone(@TempDir Path folder) throws IOException {
+        add("felix", samples, "warn");
+        add("sample", samples, "miss");
+        Path file = Files.writeString(folder.resolve("out"), "reviewed");
+
+        for (String line :
+                List.of("sample:fail", "sample:unknown", "sample:fail | sample:print", "sample:miss", "felix:warn")) {
+            assertThat(runIn(folder, line + " > out")).startsWith("1 ");
+            assertThat(runIn(folder, line + " >> new")).startsWith("1 ");
+        }
+
+        assertThat(file).hasContent("reviewed");
+        assertThat(folder.resolve("new")).doesNotExist();
+    }
+
+    @Test
+    void fileThatCannotBeWrittenStopsTheCommand(@TempDir Path folder) {
+        assertThat(runIn(folder, "sample:warn > missing/out"))
+                .startsWith("1 the node cannot write file=" + folder.resolve("missing/out"))
+                .doesNotContain("warned");
     }
 
     @Test
@@ -301,8 +344,12 @@ class CommandRunnerTest {
 
     /** The status, and what was printed. */
     private String run(String... arguments) {
+        return runIn(Path.of(""), arguments);
+    }
+
+    private String runIn(Path directory, String... arguments) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
-        int status = runner.run(List.of(arguments), new Caller("jane"), output, output);
+        int status = runner.run(List.of(arguments), new Caller("jane").in(directory.toString()), output, output);
         return status + " " + output.toString(StandardCharsets.UTF_8);
     }
 }
