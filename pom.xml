@@ -96,6 +96,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <tcnative.version>2.0.87.Final</tcnative.version>
     <felix.framework.version>8.1.0</felix.framework.version>
+    <osgi.converter.version>1.0.9</osgi.converter.version>
     <felix.scr.version>2.3.0</felix.scr.version>
     <felix.configadmin.version>1.10.0</felix.configadmin.version>
     <felix.gogo.runtime.version>1.1.6</felix.gogo.runtime.version>

@@ -71,7 +71,7 @@ public final class Broker {
     }
 
     /**
-     * Runs a command in its shell, as {@code gregor shell} does. Later test classes then get another cluster.
+     * Runs a command in its shell, as {@code gregor shell} does in the project's directory. Later test classes then get another cluster.
      *
      * @param command one command line, or the words of a command
      * @return its output
@@ -82,6 +82,16 @@ public final class Broker {
         ClusterPool.SHARED.neverLendAgain(lease);
         lease.endpoints.follow();
         return lease.shell(node, List.of(command));
+    }
+
+    /**
+     * Reads a metric that a plugin has declared with {@code PluginMetrics}.
+     *
+     * @param labels select the series, each as {@code label=value}
+     * @return the sum of their counts, of a gauge's values, or of the numbers of a timing's durations; 0 without a series
+     */
+    public double metric(String name, String... labels) {
+        return lease.get("metric=" + name, () -> lease.client.metric(node.home(), name, List.of(labels)));
     }
 
     @Override

@@ -143,6 +143,19 @@ public final class GregorCluster
         return lease().nodes.security.password(user);
     }
 
+    /** Makes a certificate that the brokers of a cluster with TLS trust, and returns the settings to add to a client's settings. */
+    public Map<String, Object> clientCertificate(String subject) {
+        return lease().nodes.security.certificates().ofClient(subject);
+    }
+
+    /** The sum of {@link Broker#metric} over all running brokers. */
+    public double metric(String name, String... labels) {
+        return brokers().stream()
+                .filter(Broker::isRunning)
+                .mapToDouble(one -> one.metric(name, labels))
+                .sum();
+    }
+
     /** Like {@link #write(String, String, String)}, without a key. */
     public void write(String topic, String value) {
         write(topic, null, value);
@@ -154,7 +167,7 @@ public final class GregorCluster
      *
      * @param key picks the partition that Java's producer would; null picks partition 0
      * @param value null for a tombstone
-     * @throws IllegalArgumentException if the broker refuses the record
+     * @throws IllegalArgumentException if the broker refuses the record, or a record filter throws
      */
     public void write(String topic, @Nullable String key, @Nullable String value) {
         topic(topic)
@@ -171,7 +184,7 @@ public final class GregorCluster
 
     /** A topic, with its records and its conditions. */
     public Topic topic(String name) {
-        return new Topic(lease(), name);
+        return new Topic(lease(), name, lease().client);
     }
 
     /** A group, with its conditions. */

@@ -33,7 +33,7 @@ public final class Group {
     public void assertCaughtUp(String topic) {
         lease.check("group=" + name + " to have caught up with topic=" + topic, () -> {
             Map<Integer, Long> offsets = lease.client.committed(name, topic);
-            for (Client.Partition one : new Topic(lease, topic).partitions()) {
+            for (Client.Partition one : new Topic(lease, topic, lease.client).partitions()) {
                 int lag = lease.client
                         .read(topic, one.index(), offsets.getOrDefault(one.index(), 0L))
                         .size();

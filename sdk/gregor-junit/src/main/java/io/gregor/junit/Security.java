@@ -1,13 +1,8 @@
 package io.gregor.junit;
 
 import io.gregor.junit.client.Client;
-import io.gregor.testkit.Commands;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,38 +19,21 @@ final class Security {
     private static final String SCRAM = "org.apache.kafka.common.security.scram.ScramLoginModule required;";
 
     private final Shape shape;
-    private final Path keyStore;
-    private final Path certificate;
+    private final @Nullable Certificates certificates;
     private final String secret = UUID.randomUUID().toString();
     private final Map<String, String> passwords = new LinkedHashMap<>();
 
     Security(Shape shape, Path folder) throws IOException {
         this.shape = shape;
-        keyStore = folder.resolve("key.p12");
-        certificate = folder.resolve("certificate.pem");
         shape.users().forEach(user -> passwords.put(user, UUID.randomUUID().toString()));
-        if (shape.hasTls()) {
-            makeCertificate();
-        }
+        certificates = shape.hasTls() ? new Certificates(folder) : null;
     }
 
-    private void makeCertificate() throws IOException {
-        String options = "-genkeypair -alias node -keyalg EC -dname CN=localhost -ext san=dns:localhost,ip:127.0.0.1"
-                + " -startdate -1d -validity 30 -storepass:env SECRET -J-XX:TieredStopAtLevel=1";
-        ProcessBuilder keytool = new ProcessBuilder(Commands.jdkTool("keytool"), "-keystore", keyStore.toString());
-        keytool.command().addAll(List.of(options.split(" ", -1)));
-        keytool.environment().keySet().removeIf(Node::isMeantForTheTest);
-        keytool.environment().put("SECRET", secret);
-        Commands.run(keytool);
-        try {
-            byte[] bytes = KeyStore.getInstance(keyStore.toFile(), secret.toCharArray())
-                    .getCertificate("node")
-                    .getEncoded();
-            String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-            Files.writeString(certificate, "-----BEGIN CERTIFICATE-----\n" + text + "\n-----END CERTIFICATE-----\n");
-        } catch (GeneralSecurityException unreadable) {
-            throw new IOException(unreadable);
+    Certificates certificates() {
+        if (certificates == null) {
+            throw new IllegalStateException("the cluster has no TLS; add tls() to the builder");
         }
+        return certificates;
     }
 
     Map<String, String> passwords() {
@@ -71,9 +49,12 @@ final class Security {
         return password;
     }
 
-    /** With ACLs, the nodes log in too, so that anonymous clients need not be super users. Otherwise it is empty. */
+    /**
+     * With users or ACLs, the nodes log in too, so that anonymous clients need not be super users, and the library can act as a user.
+     * Otherwise the password is empty.
+     */
     String ownPassword() {
-        return shape.acls().isEmpty() ? "" : secret;
+        return shape.acls().isEmpty() && shape.users().isEmpty() ? "" : secret;
     }
 
     Map<String, String> ofNodes() {
@@ -88,15 +69,20 @@ final class Security {
             }
         });
         for (String own : List.of(Shape.INTERNAL, Shape.CONTROLLER)) {
-            protocols.put(own, shape.acls().isEmpty() ? "PLAINTEXT" : "SASL_PLAINTEXT");
+            protocols.put(own, ownPassword().isEmpty() ? "PLAINTEXT" : "SASL_PLAINTEXT");
+        }
+        if (!ownPassword().isEmpty()) {
+            addOwnLogin(settings);
         }
         if (!shape.acls().isEmpty()) {
-            addAuthorizer(settings);
+            settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+            settings.put("super.users", "User:" + Client.USER);
         }
-        if (shape.hasTls()) {
-            settings.put("ssl.keystore.location", keyStore.toString());
-            settings.put("ssl.keystore.type", "PKCS12");
-            settings.put("ssl.keystore.password", secret);
+        if (certificates != null) {
+            settings.putAll(certificates.keyOfNodes());
+            if (shape.settings().keySet().stream().noneMatch(key -> key.contains("ssl.truststore."))) {
+                settings.putAll(certificates.trustOfNodes());
+            }
         }
         settings.put("gregor.cluster.secret", secret);
         settings.put(
@@ -107,23 +93,22 @@ final class Security {
         return settings;
     }
 
-    private void addAuthorizer(Map<String, String> settings) {
-        String login = login(Client.USER, secret) + accounts(Map.of(Client.USER, secret));
+    private void addOwnLogin(Map<String, String> settings) {
+        Map<String, String> all = new LinkedHashMap<>(passwords);
+        all.put(Client.USER, secret);
+        String login = login(Client.USER, secret) + accounts(all);
         settings.put(prefix(Shape.INTERNAL) + "plain.sasl.jaas.config", login);
         settings.put(prefix(Shape.CONTROLLER) + "plain.sasl.jaas.config", login);
         settings.put("sasl.enabled.mechanisms", "PLAIN");
         settings.put("sasl.mechanism.inter.broker.protocol", "PLAIN");
         settings.put("sasl.mechanism.controller.protocol", "PLAIN");
-        settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
-        settings.put("super.users", "User:" + Client.USER);
     }
 
     /** Without a user, SASL gets the first. A listener from the shell may need a certificate or login that only the test has. */
     Map<String, String> ofClient(String protocol, @Nullable String user) {
         Map<String, String> settings = new TreeMap<>(Map.of("security.protocol", protocol));
-        if (protocol.endsWith("SSL") && shape.hasTls()) {
-            settings.put("ssl.truststore.type", "PEM");
-            settings.put("ssl.truststore.location", certificate.toString());
+        if (protocol.endsWith("SSL") && certificates != null) {
+            settings.putAll(certificates.trustOfClients());
         }
         if ((protocol.startsWith("SASL") && !shape.users().isEmpty()) || user != null) {
             String name = user == null ? shape.users().get(0) : user;

@@ -20,9 +20,23 @@ public final class Topic {
     private final Lease lease;
     private final String name;
 
-    Topic(Lease lease, String name) {
+    /** Writes and reads the records. All else is done as the library's own user. */
+    private final Client user;
+
+    Topic(Lease lease, String name, Client user) {
         this.lease = lease;
         this.name = name;
+        this.user = user;
+    }
+
+    /**
+     * Returns this topic as the principal {@code User:name} writes and reads it, under that principal's ACLs and filters. Otherwise
+     * the principal is the super user {@code User:gregor-junit}, or {@code User:ANONYMOUS} in a cluster without users and ACLs.
+     *
+     * @throws IllegalArgumentException if it is none of the builder's users
+     */
+    public Topic as(String userName) {
+        return new Topic(lease, name, lease.client.as(userName, lease.nodes.security.password(userName)));
     }
 
     /**
@@ -39,8 +53,14 @@ public final class Topic {
     public void write(byte @Nullable [] key, byte @Nullable [] value, Map<String, String> headers) {
         Client.Content content = new Client.Content(
                 key == null ? null : ByteBuffer.wrap(key), value == null ? null : ByteBuffer.wrap(value), headers);
-        long producerId = lease.get("a producer id", lease.client::newProducerId);
-        lease.await("a write to topic=" + name, () -> lease.client.write(producerId, name, content));
+        long producerId = lease.get("a producer id", user::newProducerId);
+        lease.await("a write to topic=" + name, () -> {
+            try {
+                user.write(producerId, name, content);
+            } catch (NotYetException refused) {
+                throw FilterFaults.explained(refused, lease.nodes);
+            }
+        });
     }
 
     /**
@@ -54,8 +74,8 @@ public final class Topic {
 
     private List<StoredRecord> read(List<Client.Partition> partitions) {
         return partitions.stream()
-                .flatMap(one -> lease.client.read(name, one.index(), 0).stream()
-                        .map(stored -> new StoredRecord(one.index(), stored)))
+                .flatMap(one ->
+                        user.read(name, one.index(), 0).stream().map(stored -> new StoredRecord(one.index(), stored)))
                 .toList();
     }
 

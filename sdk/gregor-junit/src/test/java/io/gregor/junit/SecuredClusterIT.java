@@ -25,6 +25,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class SecuredClusterIT {
+    private static final Path SIGNER = Path.of("src/test/plugins/Signer.java");
+
     @RegisterExtension
     static final GregorCluster KAFKA = GregorCluster.builder()
             .tls()
@@ -32,6 +34,11 @@ class SecuredClusterIT {
             .allow("alice", "topic:ord*", "WRITE")
             .listener("LEGACY", "PLAINTEXT")
             .config("message.max.bytes", "4321")
+            .allow("alice", "topic:signed", "READ", "WRITE")
+            .listener("MUTUAL", "SSL")
+            .config("listener.name.mutual.ssl.client.auth", "required")
+            .plugin(SIGNER)
+            .topic("signed", 1)
             .listener("BRIEF", "SASL_SSL")
             .config("listener.name.brief.plain.connections.max.reauth.ms", "4000")
             .plugin(TestPlugins.GREETER)
@@ -83,6 +90,44 @@ class SecuredClusterIT {
                     .isInstanceOf(InvalidRequestException.class)
                     .hasMessage("ask for a greeting");
         }
+    }
+
+    @Test
+    void theLibraryActsAsAUserAndReadsTheMetricsOfAPlugin() {
+        Topic signed = KAFKA.topic("signed");
+        byte[] key = {1};
+
+        signed.as("alice").write(key, key, Map.of());
+        signed.write(key, key, Map.of());
+
+        assertThat(signed.as("alice").records()).hasSize(2);
+        assertThatThrownBy(() -> signed.as("bob").write(key, key, Map.of())).hasMessageContaining("AUTHORIZATION");
+        assertThatThrownBy(signed.as("bob")::records).hasMessageContaining("AUTHORIZATION");
+        assertThat(KAFKA.metric("signed_records", "user=alice")).isOne();
+        assertThat(KAFKA.metric("signed_records")).isEqualTo(2);
+    }
+
+    @Test
+    void aWriteFailsWithTheExceptionOfAFilter() {
+        assertThatThrownBy(() -> KAFKA.write("signed", "no key"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("signer", "IllegalStateException: nothing to sign");
+    }
+
+    @Test
+    void aClientLogsInWithItsCertificate() {
+        Map<String, Object> config = KAFKA.listenerConfig("MUTUAL");
+        config.putAll(KAFKA.clientCertificate("CN=carol,O=Example"));
+
+        try (GregorClient carol = GregorClient.create(config)) {
+            assertThat(carol.callChecked(GREETER_KEY, 2, "greeting")).isEqualTo("welcome, CN=carol,O=Example");
+        }
+    }
+
+    @Test
+    void theShellTakesAPathOfTheProject() {
+        assertThat(KAFKA.shell("plugin:rollout src/test/plugins/Hello.java --dry-run"))
+                .contains("Hello");
     }
 
     @Test

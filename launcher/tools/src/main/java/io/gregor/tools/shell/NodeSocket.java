@@ -41,7 +41,8 @@ public record NodeSocket(
         return new NodeSocket(home.resolve("run/gregor.sock"));
     }
 
-    NodeSocket in(String workingDirectory) {
+    /** Returns the socket for commands whose relative paths begin in this directory. */
+    public NodeSocket in(String workingDirectory) {
         return new NodeSocket(path, workingDirectory, conversation, user);
     }
 

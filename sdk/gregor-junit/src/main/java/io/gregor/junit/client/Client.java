@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * and IllegalArgumentException if the cluster refuses. Shared: any thread.
  */
 public interface Client {
-    /** The user of the nodes and of this client, if the cluster has ACLs. */
+    /** The user of the nodes and of this client, if the cluster has users or ACLs. */
     String USER = "gregor-junit";
 
     record Partition(int index, int leader, List<Integer> replicas, List<Integer> isr) {}
@@ -35,6 +35,12 @@ public interface Client {
 
     /** Runs a command that lists something, and returns the cells by their names in JSON. */
     List<Map<String, String>> rows(Path home, String command);
+
+    /** Returns the sum of a plugin's metric on one node, over the series that have all these labels. */
+    double metric(Path home, String name, List<String> labels);
+
+    /** Returns a client that logs in as another user. */
+    Client as(String user, String password);
 
     /** Succeeds if the node has opened its listeners. */
     void checkStarted(int nodeId, Path home);

@@ -2,7 +2,6 @@ package io.gregor.junit.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
 import io.gregor.testkit.RawClient;
 import java.io.IOException;
@@ -36,11 +35,17 @@ final class Brokers {
     private static final ThreadLocal<@Nullable Map<Integer, RawClient>> OPEN = new ThreadLocal<>();
 
     private final Supplier<Map<Integer, Integer>> ports;
+    private final String user;
     private final String password;
 
-    Brokers(Supplier<Map<Integer, Integer>> ports, String password) {
+    Brokers(Supplier<Map<Integer, Integer>> ports, String user, String password) {
         this.ports = ports;
+        this.user = user;
         this.password = password;
+    }
+
+    Brokers as(String otherUser, String otherPassword) {
+        return new Brokers(ports, otherUser, otherPassword);
     }
 
     List<Integer> running() {
@@ -78,10 +83,11 @@ final class Brokers {
         ApiMessage response = send(broker, request);
         Messages.errors(response).forEach((error, reason) -> {
             if (!List.of(expected).contains(error)) {
-                String seen = "broker=" + broker + " answers " + Messages.api(request) + " with error=" + error;
+                String seen = "broker=" + broker + " answers " + Messages.api(request) + " with error=" + error + ": "
+                        + reason;
                 throw error.exception() instanceof RetriableException
                         ? new NotYetException(seen)
-                        : new IllegalArgumentException(seen + ": " + reason);
+                        : new IllegalArgumentException(seen);
             }
         });
         return type.cast(response);
@@ -118,7 +124,7 @@ final class Brokers {
 
     private void logIn(RawClient connection) throws IOException {
         if (!password.isEmpty()) {
-            byte[] login = ("\0" + Client.USER + "\0" + password).getBytes(UTF_8);
+            byte[] login = ("\0" + user + "\0" + password).getBytes(UTF_8);
             Messages.exchange(connection, new SaslHandshakeRequestData().setMechanism("PLAIN"));
             Messages.exchange(connection, new SaslAuthenticateRequestData().setAuthBytes(login));
         }

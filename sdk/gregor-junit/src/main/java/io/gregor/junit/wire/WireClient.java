@@ -2,6 +2,7 @@ package io.gregor.junit.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gregor.junit.client.Client;
 import io.gregor.junit.client.NotYetException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.metadata.storage.Formatter;
 
 /** The one class of this package that the test's class loader asks for. Shared: any thread. */
@@ -36,7 +38,11 @@ public final class WireClient implements Client {
      * @param password empty if that listener has no login
      */
     public WireClient(Supplier<Map<Integer, Integer>> ports, String password) {
-        brokers = new Brokers(ports, password);
+        this(new Brokers(ports, USER, password));
+    }
+
+    private WireClient(Brokers brokers) {
+        this.brokers = brokers;
         topics = new TopicCalls(brokers);
         records = new RecordCalls(brokers, topics);
         groups = new GroupCalls(brokers, topics);
@@ -66,6 +72,7 @@ public final class WireClient implements Client {
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         try {
             int status = NodeSocket.of(home)
+                    .in(Path.of("").toAbsolutePath().toString())
                     .confirming()
                     .send(command, new PrintStream(output, true, UTF_8), new PrintStream(errors, true, UTF_8));
             if (status != 0) {
@@ -79,14 +86,36 @@ public final class WireClient implements Client {
 
     @Override
     public List<Map<String, String>> rows(Path home, String command) {
+        return json(home, command)
+                .map(row -> row.propertyStream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, cell -> cell.getValue().asText(""))))
+                .toList();
+    }
+
+    @Override
+    public double metric(Path home, String name, List<String> labels) {
+        return json(home, "plugin:metrics")
+                .filter(row -> row.path("metric").asText().equals(name))
+                .filter(row -> Stream.concat(
+                                row.path("labels").valueStream().map(JsonNode::asText),
+                                Stream.of("plugin=" + row.path("plugin").asText()))
+                        .toList()
+                        .containsAll(labels))
+                .mapToDouble(row -> row.path("value").asDouble())
+                .sum();
+    }
+
+    @Override
+    public Client as(String user, String password) {
+        return new WireClient(brokers.as(user, password));
+    }
+
+    private Stream<JsonNode> json(Path home, String command) {
         try {
             return new ObjectMapper()
                     .readTree(shell(home, List.of(command, "-o", "json")))
-                    .valueStream()
-                    .map(row -> row.propertyStream()
-                            .collect(Collectors.toMap(
-                                    Map.Entry::getKey, cell -> cell.getValue().asText(""))))
-                    .toList();
+                    .valueStream();
         } catch (IOException malformed) {
             throw new UncheckedIOException(malformed);
         }
