@@ -39,13 +39,15 @@ final class LayoutRules {
         change.after().lists().controllers().forEach(name -> checkProtocolStays(change, name));
     }
 
-    /** This node does not know the files of the other nodes, and a node with an old file would serve plain text again. */
+    /** A node with an old file would serve plain text again. This node knows only its own file, so the shell asks the other nodes. */
     private static void checkProtocolStays(LayoutChange change, String name) {
         String key = ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.PROTOCOL);
         String stored = change.before().cluster().getOrDefault(key, "");
-        if (stored.matches("SSL|SASL_\\w+") && !change.after().cluster().containsKey(key)) {
+        if (stored.matches("SSL|SASL_\\w+")
+                && !change.after().cluster().containsKey(key)
+                && !change.after().lists().protocol(name).equals(Optional.of(stored))) {
             throw new ConfigException("key=" + key + " cannot be deleted, because it keeps a node with an old file from"
-                    + " serving plain text: change it with listener:set " + name + " protocol=PROTOCOL --cluster");
+                    + " serving plain text: first write the protocol into all files, and reload them");
         }
     }
 

@@ -56,7 +56,7 @@ public final class ListenerCluster implements ListenerChanges {
                 progress(call));
     }
 
-    /** Refuses a rollback to release 0.5 until the files secure the controllers' listener, because that release would not follow the cluster defaults. */
+    /** Refuses a rollback to release 0.5 until only the files secure the controllers' listener, because that release does not take the cluster defaults. */
     public void requireFiles(Invocation call) {
         LiveConfig settings = live;
         if (settings == null) {
@@ -76,6 +76,23 @@ public final class ListenerCluster implements ListenerChanges {
                     + "; run listener:set " + name + " protocol="
                     + AcceptedProtocols.of(settings.current()).called() + " --cluster, which prints the lines");
         }
+        throw Replies.refusal("release 0.5 refuses the stored values of listener=" + name
+                + ", which the files have too; run config:unset "
+                + stored.parts().keySet().stream()
+                        .sorted()
+                        .map(part -> ListenerLayoutKeys.ofCluster(name, part))
+                        .collect(Collectors.joining(" "))
+                + " --cluster");
+    }
+
+    /** Whether the deletion of the stored protocol changes nothing on any node. */
+    private boolean canLeaveToFiles(Invocation call) {
+        ListenerNodes all = nodes(call);
+        return !AcceptedProtocols.of(LateServices.require(live, "settings cannot be changed")
+                                .current())
+                        .isMoving()
+                && all.skipped().isEmpty()
+                && all.withOutdatedFiles(true).isEmpty();
     }
 
     /** Returns all nodes for one command, without those of its {@code --skip}. */
@@ -103,9 +120,11 @@ public final class ListenerCluster implements ListenerChanges {
                 .controllerListeners()
                 .getFirst()
                 .value();
-        if (last.containsKey(ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.PROTOCOL))) {
-            throw Replies.refusal("the protocol of the controllers changes only in steps: run listener:set " + name
-                    + " protocol=PROTOCOL --cluster");
+        String protocol = ListenerLayoutKeys.ofCluster(name, ListenerLayoutKeys.PROTOCOL);
+        if (last.containsKey(protocol) && (last.get(protocol) != null || !canLeaveToFiles(call))) {
+            throw Replies.refusal(
+                    "the protocol of the controllers changes only in steps: run listener:set " + name
+                            + " protocol=PROTOCOL --cluster. Its stored value can be deleted once all files have the lines that this command prints");
         }
         return ClusterListener.names(last.keySet()).contains(name)
                 ? nodes(call).change(last, call.has("--dry-run"), change)
