@@ -33,7 +33,7 @@ public final class MetricCommands implements CommandSet {
         MBeanServer server = ManagementFactory.getPlatformMBeanServer();
         try {
             for (ObjectName bean :
-                    new TreeSet<>(server.queryNames(new ObjectName("io.gregor:type=Plugin*,plugin=*,*"), null))) {
+                    new TreeSet<>(server.queryNames(new ObjectName("io.gregor:plugin=*,type=Plugin*,*"), null))) {
                 add(table, server, bean);
             }
         } catch (JMException fault) {
