@@ -12,6 +12,7 @@ import './subjects/shipped.js';
 import './subjects/client.js';
 import './subjects/changes.js';
 import './subjects/brokers.js';
+import './subjects/truth.js';
 import './subjects/manual.js';
 import './subjects/crowded.js';
 import './subjects/stop.js';

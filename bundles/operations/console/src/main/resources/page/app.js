@@ -1,8 +1,8 @@
 // Logs in, draws the header, and shows the page that the address names.
 
-import {logIn, logOut, request, resume, session} from './api.js';
+import {logIn, logOut, may, refresh, request, resume, session} from './api.js';
 import {h} from './dom.js';
-import {health, TONES, watchHealth} from './health.js';
+import {health, probe as status, TONES, watchHealth} from './health.js';
 import access from './pages/access.js';
 import changes from './pages/changes.js';
 import client from './pages/client.js';
@@ -20,12 +20,12 @@ import {View} from './view.js';
 
 const IN_MENU = {status: statusPage, requests, listeners, connections, topics, groups, cluster, access, plugins, changes};
 const PAGES = new Map(Object.entries({...IN_MENU, client}));
-const STATUS_MS = 10_000;
+const STATUS_MS = 5000;
+const RIGHTS_MS = 10_000;
 const THEME = 'gregor.theme';
 
 const main = document.getElementById('page');
 const header = new View(document.getElementById('top'));
-const status = {};
 let view;
 let problem;
 
@@ -33,7 +33,7 @@ const capital = name => name[0].toUpperCase() + name.slice(1);
 
 function place() {
   const [name, detail, part] = location.hash.slice(1).split('/');
-  return PAGES.has(name) ? {name, detail: detail && new URLSearchParams('=' + detail).get(''), part} : {name: 'status'};
+  return PAGES.has(name) ? {name, detail: detail && new URLSearchParams('=' + detail).get(''), part} : {name: session && !may('cluster:status') ? 'topics' : 'status'};
 }
 
 async function enter(proof) {
@@ -83,7 +83,8 @@ const clusterTone = () => (health.error ? 'bad' : TONES[health.result?.state] ??
 
 // The pages that show what the header has asked for are drawn with it.
 function afterHeader() {
-  document.getElementById('top').className = clusterTone();
+  document.getElementById('top').className = status.error ? 'bad' : clusterTone();
+  main.classList.toggle('stale', Boolean(status.error && session && place().name !== 'status'));
   if (!session || ['status', 'cluster'].includes(place().name)) view?.redraw();
 }
 
@@ -98,7 +99,8 @@ header.show(() => [
     session && [h('span.user', session.user), h('button', {onclick: logOut}, 'Log out')]),
 ], afterHeader);
 
-header.poll(status, STATUS_MS, () => request('GET', 'status'));
+header.poll(status, STATUS_MS, () => request('GET', 'status', undefined, STATUS_MS));
+header.poll({}, RIGHTS_MS, async () => session && {length: 0, result: await refresh()});
 
 addEventListener('keydown', event => {
   if (event.ctrlKey || event.metaKey || event.altKey || event.target.closest('input, select, dialog')) return;
@@ -112,5 +114,8 @@ addEventListener('keydown', event => {
 
 if (localStorage.getItem(THEME)) document.documentElement.dataset.theme = localStorage.getItem(THEME);
 addEventListener('hashchange', route);
-addEventListener('loggedout', show);
+addEventListener('loggedout', ({detail}) => {
+  problem = detail;
+  show();
+});
 resume().then(route);

@@ -77,20 +77,23 @@ function open({title, about, fields: own = [], words, changes, dryRun = true, da
     if (isFresh && !isDry) return;
     const option = isDry ? '--dry-run' : outcome.confirmation;
     const line = wordsOf(words, valuesOf(fields, typed));
-    const running = requireUnchanged(own, load).then(() => change(option ? line.toSpliced(1, 0, option) : line));
+    const running = requireUnchanged(own, load).then(() => change(option ? line.toSpliced(1, 0, option) : line).catch(isDry ? undefined : lost));
     redraw({running: true});
     const ended = await running.then(reply => ({applied: !isDry, ...reply}), refusal);
     if (ended.confirmation) lockApply();
     redraw(ended);
     (outcome.applied || outcome.confirmation ? form.querySelector('[type=button]') : event.submitter).focus();
     form.querySelector('.outcome').scrollIntoView();
-    if (outcome.applied && next && form.checkVisibility()) dialog.addEventListener('close', () => (location.hash = next), {once: true});
+    if (outcome.applied && !outcome.isUnknown && next && form.checkVisibility()) dialog.addEventListener('close', () => (location.hash = next), {once: true});
     else if (!isDry) dispatchEvent(new Event('changed'));
   };
   redraw({});
   show(form);
   lockApply();
 }
+
+/** The node may have made a change whose response is lost, and a second Apply could make that change twice. */
+const lost = error => (error.cause?.isUnanswered ? {isUnknown: true} : Promise.reject(error));
 
 /** A node that refuses a change for its losses names the option that confirms just these losses. */
 const refusal = ({message, cause}) => (cause?.confirmation ? {result: cause, confirmation: cause.confirmation} : {error: message});
@@ -105,8 +108,9 @@ async function requireUnchanged(fields, load) {
 
 const warningsOf = result => warningBoxes(result.warnings ?? []);
 
-function report({running, error, result, confirmation}, draw) {
+function report({running, isUnknown, error, result, confirmation}, draw) {
   if (running) return h('p.note', 'Running… It goes on if you close this.');
+  if (isUnknown) return h('p.problem.warn', 'The outcome is unknown, because the response did not arrive. Check whether it was done before you try again.');
   if (error) return h('p.problem', error);
   if (confirmation) return [warningsOf(result), h('p', h('b', 'Nothing was changed yet. If you accept these losses, press Apply anyway.'))];
   if (result && draw) return draw(result);

@@ -7,6 +7,9 @@
 
 import {h} from './dom.js';
 
+/** A blank value would be sent as the name of its field. */
+const NOT_BLANK = '.*\\S.*';
+
 export const firstValues = fields => Object.fromEntries(fields.map(field =>
   [field.name, field.isList ? [...field.value ?? []] : String(field.value ?? field.choices?.[0] ?? '')]));
 
@@ -47,7 +50,7 @@ function single(field, typed) {
   const common = {id: 'field-' + field.name, oninput};
   if (field.choices) return h('select', common, field.choices.map(choice => h('option', {selected: choice === value}, choice)));
   const ofText = {...common, placeholder: field.example, required: !field.optional, spellcheck: 'false'};
-  return field.isText ? h('textarea', {...ofText, rows: 6}, value) : h('input', {...ofText, value});
+  return field.isText ? h('textarea', {...ofText, rows: 6}, value) : h('input', {...ofText, value, pattern: !field.optional && NOT_BLANK});
 }
 
 /** An input for each value, and an empty one for the next. */
@@ -55,6 +58,7 @@ const list = (field, values) => (values.at(-1) === '' ? values : [...values, '']
   ...(i === 0 ? {id: 'field-' + field.name, placeholder: field.example} : {'aria-label': `${field.label} ${i + 1}`, placeholder: 'one more'}),
   value,
   required: i === 0 && !field.optional && !values.some(Boolean),
+  pattern: !field.optional && NOT_BLANK,
   spellcheck: 'false',
   oninput: event => (values[i] = event.target.value),
 }));

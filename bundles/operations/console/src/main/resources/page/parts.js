@@ -36,7 +36,7 @@ export const figures = pairs => h('dl.figures', pairs.map(([label, value]) => h(
 
 export const crumbs = (page, name) => h('h2.crumbs', h('a.name', {href: '#' + page}, `All ${page}`), ' / ', name);
 
-/** A search field, and a function that keeps the rows whose text has what was typed. */
+/** A search field, and a function that keeps the rows whose text has what was typed. A table then does not say that no row exists. */
 export function filtered(view, textOf) {
   let typed = '';
   const oninput = event => {
@@ -45,7 +45,7 @@ export function filtered(view, textOf) {
   };
   return {
     input: () => h('input', {id: 'filter', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter', oninput}),
-    fitting: rows => rows.filter(row => textOf(row).toLowerCase().includes(typed)),
+    fitting: rows => Object.assign(rows.filter(row => textOf(row).toLowerCase().includes(typed)), {isFiltered: typed && rows.length > 0}),
   };
 }
 
@@ -82,7 +82,7 @@ export function table(view, {columns, key, none, sortBy, descending = false, pag
   const cell = (column, row) =>
     h('td', {class: style(column), 'data-title': column.title}, column.cell ? column.cell(row) : (column.number ?? text)(row[column.field]));
   return rows => {
-    if (!rows.length) return empty(none);
+    if (!rows.length) return empty(rows.isFiltered ? 'No row fits the filter.' : none);
     const sorted = sortBy ? rows.toSorted((a, b) => (descending ? -1 : 1) * compare(a[sortBy], b[sortBy])) : rows;
     if (first >= rows.length) first = 0;
     const shown = sorted.slice(first, first + pageRows).map(row => h('tr', {'data-key': key(row)}, columns.map(one => cell(one, row))));

@@ -1,6 +1,6 @@
 // A page while it is shown: it asks the node again and again, and redraws.
 
-import {may, read, request} from './api.js';
+import {may, readIfAllowed, request} from './api.js';
 import {render} from './dom.js';
 
 /** A large table costs the node more, so it is asked for less often: one more second for this many characters. */
@@ -42,21 +42,20 @@ export class View {
 
   /** Keeps {words, result, notes, error} of a command up to date. */
   command(words, everyMs) {
-    const source = {words};
-    if (may(words[0])) this.poll(source, everyMs, () => read(words));
-    else source.denied = true;
+    const source = {words, denied: !may(words[0])};
+    this.poll(source, everyMs, () => readIfAllowed(words));
     return source;
   }
 
   /** Keeps the flow of a role up to date. After the first time it asks only for new points. */
   flow(role) {
     const source = {denied: !may('queue:show')};
-    if (source.denied) return source;
     this.poll(source, FLOW_MS, async () => {
+      if (!may('queue:show')) return {denied: true, result: undefined};
       const known = source.result?.points ?? [];
       const flow = await request('GET', `flow?role=${role}&afterMs=${known.at(-1)?.toMs ?? 0}`);
       flow.points = [...known, ...flow.points].filter(point => point.toMs > flow.nowMs - HISTORY_MS);
-      return {result: flow, length: 0};
+      return {denied: false, result: flow, length: 0};
     });
     return source;
   }

@@ -92,12 +92,16 @@ test('while the brokers are slow, the page shows this node, and does not ask the
   await tab.goto(await node.shell('console:open'));
   await tab.getByRole('link', {name: 'Listeners', exact: true}).click();
   await sees(panel('Listeners', tab), 'CONTROLLER');
-  await Promise.all([tab.waitForResponse(/listener\/list\?$/), tab.clock.fastForward(60_000)]);
+  await Promise.all([tab.waitForResponse(/listener\/list\?$/), tab.clock.fastForward(30_000)]);
   assert.equal(held.length, 1);
   assert.ok(await tab.getByRole('button', {name: 'Add a listener'}).isDisabled());
 
   await held[0].fulfill({status: 422, json: {error: 'brokers cannot be asked'}});
   await sees(panel('Listeners of all brokers', tab), 'brokers cannot be asked');
   assert.ok(await tab.getByRole('button', {name: 'Add a listener'}).isEnabled());
+
+  await Promise.all([tab.waitForRequest(OF_ALL_BROKERS), tab.clock.fastForward(30_000)]);
+  await tab.clock.fastForward(60_000);
+  await sees(panel('Listeners of all brokers', tab), 'the node does not answer');
   await tab.close();
 });

@@ -35,6 +35,9 @@ test('a dead letter shows with its reason, and is replayed after the rules are e
   await sees(panel('Who breaks contracts'), '<i>till</i>');
   assert.equal(await row(panel('Who breaks contracts'), SCRIPT).count(), 0, 'the offender of another topic');
   await look('topic-rules');
+  await press(panel('Dead letters'), 'Replay');
+  await field('Force').selectOption('yes');
+  await apply('no letters of');
 
   await press(panel('Contract'), 'Change');
   assert.equal(await field('Schema').inputValue(), SCHEMA);

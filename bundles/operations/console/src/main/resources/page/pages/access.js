@@ -1,5 +1,6 @@
 // Who may do what, and how much: the uses beside the ACLs, the users, and the quotas.
 
+import {wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {force, forced, option} from '../fields.js';
@@ -33,7 +34,7 @@ const addAcls = () => commandButton('Add ACLs', {
     {name: 'host', label: 'Hosts', example: 'all', isList: true, optional: true},
     FORCE,
   ],
-  words: values => ['acl:add', values.principal, values.operations.join(','), ...values.resources, ...aclOptions(values), ...forced(values)],
+  words: values => wordsFor('acl:add', [values.principal, values.operations.join(','), ...values.resources], ...aclOptions(values), ...forced(values)),
 });
 
 const resourceOf = ({resource, name}) => (resource === 'CLUSTER' && name === 'kafka-cluster' ? 'cluster' : `${resource.toLowerCase()}:${name}`);
@@ -41,7 +42,7 @@ const resourceOf = ({resource, name}) => (resource === 'CLUSTER' && name === 'ka
 const removeAcl = row => commandButton('Remove', {
   title: `Remove an ACL of ${row.principal}`,
   fields: [FORCE],
-  words: values => ['acl:remove', row.principal, row.operation, resourceOf(row), ...aclOptions(row), ...forced(values)],
+  words: values => wordsFor('acl:remove', [row.principal, row.operation, resourceOf(row)], ...aclOptions(row), ...forced(values)),
   danger: true,
 });
 
@@ -62,11 +63,11 @@ const allowUse = row => isUncovered(row) && row.covered !== 'excluded' && !row.n
 const addUser = () => commandButton('Add a user', {
   about: 'The node chooses a password for SCRAM, and shows it only once.',
   fields: [{name: 'user', label: 'Name', example: 'alice'}],
-  words: ({user}) => ['user:add', user],
+  words: ({user}) => wordsFor('user:add', [user]),
   draw: ({message, password, warnings}) => outcome({message, warnings, ...(password && {password})}),
 });
 
-const removeUser = row => commandButton('Remove', {title: `Remove the user ${row.user}`, words: ['user:remove', row.user], danger: true});
+const removeUser = row => commandButton('Remove', {title: `Remove the user ${row.user}`, words: wordsFor('user:remove', [row.user]), danger: true});
 
 const entityOf = row => row.entity.match(/^(?:user=(?<user>.*?))?(?:(?:^| )client-id=(?<client>.*))?$|^ip=(?<ip>.*)/s)?.groups ?? {};
 
@@ -106,7 +107,7 @@ export default function access(view) {
   const uses = view.command(['acl:uses'], 10_000);
   const users = view.command(['user:list'], 10_000);
   const quotas = view.command(['quota:list'], 5000);
-  const {input, fitting} = filtered(view, textOf);
+  const {input, fitting} = filtered(view, row => `${textOf(row)} ${row.resource ? resourceOf(row) : ''}`);
   const drawUses = table(view, {
     key: row => `${row.covered} ${row.principal} ${row.operation} ${resourceOf(row)}`,
     none: 'No use has been noted yet.',

@@ -1,5 +1,6 @@
 // What changed, and the forms for the next change of a setting.
 
+import {wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {skip, skipped} from '../fields.js';
@@ -11,17 +12,17 @@ const PAGE_ROWS = 20;
 const SCOPE = {name: 'scope', label: 'For', choices: ['this node', 'all nodes']};
 const KEY = {name: 'key', label: 'Key', example: 'max.connections.per.ip'};
 
-const scoped = (words, scope) => (scope === 'all nodes' ? [...words, '--cluster'] : words);
+const scoped = (command, value, scope) => wordsFor(command, [value], ...(scope === 'all nodes' ? ['--cluster'] : []));
 
 const setValue = () => commandButton('Set a value', {
   fields: [KEY, {name: 'value', label: 'Value', example: '50'}, SCOPE],
-  words: ({key, value, scope}) => scoped(['config:set', `${key}=${value}`], scope),
+  words: ({key, value, scope}) => scoped('config:set', `${key}=${value}`, scope),
 });
 
 const unsetValue = () => commandButton('Unset a value', {
   about: 'The cluster default, the file or Kafka’s default applies again.',
   fields: [KEY, SCOPE],
-  words: ({key, scope}) => scoped(['config:unset', key], scope),
+  words: ({key, scope}) => scoped('config:unset', key, scope),
 });
 
 const undo = row => commandButton('Undo', {

@@ -1,6 +1,6 @@
 // Why a client is slow: the cause, and its time by stage.
 
-import {may, read} from '../api.js';
+import {may, read, wordsFor} from '../api.js';
 import {h} from '../dom.js';
 import {commandLine, count, ms, percent, plural, rate} from '../format.js';
 import {clientLink, crumbs, empty, panel, table} from '../parts.js';
@@ -37,7 +37,7 @@ const HEADLINES = {
 };
 
 export default function client(view, name, kind) {
-  const words = ['client:explain', name ?? '', '--by', KINDS.includes(kind) ? kind : 'client-id'];
+  const words = wordsFor('client:explain', [name ?? ''], '--by', KINDS.includes(kind) ? kind : 'client-id');
   const source = {words, denied: !may(words[0])};
   let watchedS;
 
@@ -88,7 +88,7 @@ export default function client(view, name, kind) {
       crumbs(kind === 'group' ? 'groups' : 'connections', name),
       result?.causes.map(verdict),
       panel('Where its time goes', source, stages, !source.denied && progress()),
-      result && panel('Its requests', {result}, () => drawApis(result.apis)),
+      result && panel('Its requests', {result, notes: ['The times of this table leave out the time for which a quota throttles the client.']}, () => drawApis(result.apis)),
       result && panel('Who was watched', {result}, () => drawSenders(result.clients),
         h('span.note', `${plural(result.connections, 'connection')}, ${plural(result.brokers.length, 'broker')}`)),
     ];

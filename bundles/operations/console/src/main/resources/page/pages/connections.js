@@ -1,5 +1,6 @@
 // Who is connected.
 
+import {session} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {bytes, count, duration, plural} from '../format.js';
@@ -59,7 +60,7 @@ export default function connections(view) {
     return [
       h('div.cards', source.result && Object.entries(GROUPS).map(([title, field]) => largest(title, field, rows, pick))),
       drawPanels(),
-      panel('Who is connected', source, () => drawTable(rows),
+      panel('Who is connected', {...source, notes: [`These are only the connections of node ${session.nodeId}.`, ...source.notes ?? []]}, () => drawTable(rows),
         h('span.note', {id: 'connection-count'}, source.result && [filter && `${count(rows.length)} of `, plural(all.length, 'connection')]),
         h('input', {id: 'filter', type: 'search', placeholder: 'Filter', 'aria-label': 'Filter', oninput: event => setFilter(event.target.value)})),
     ];

@@ -1,15 +1,16 @@
 // The groups, and of one of them the members and the lag.
 
-import {read} from '../api.js';
+import {read, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {addPoint, curves} from '../curves.js';
 import {h} from '../dom.js';
+import {option} from '../fields.js';
 import {count} from '../format.js';
 import {badge, bar, clientLink, crumbs, filtered, link, panel, table} from '../parts.js';
 import {sum} from '../stations.js';
 
 const LAG_MS = 3000;
-const LAG = {title: 'Since this page was opened', show: count, least: 5, lines: {total: 'all partitions', largest: 'the furthest behind'}};
+const LAG = {title: 'Since this page was opened', show: count, least: 5, lines: {total: 'the partitions below', largest: 'the furthest behind'}};
 
 export default (view, group) => (group ? one(view, group) : all(view));
 
@@ -52,21 +53,24 @@ const reset = group => commandButton('Reset offsets', {
     {name: 'to', label: 'To', example: 'earliest, latest, 1234 or 2026-05-01T12:00Z'},
     {name: 'topic', label: 'Topic', example: 'all that it has read', optional: true},
   ],
-  words: ({to, topic}) => ['group:reset', group, to, ...(topic ? ['--topic', topic] : [])],
+  words: ({to, topic}) => wordsFor('group:reset', [group, to], ...option('--topic', topic)),
   danger: true,
 });
+
+/** A group that has never committed has no lag, which is not a lag of 0. */
+const hasLag = rows => rows.some(row => row.lag !== null);
 
 /** A sum without the partitions whose leader is away would look as if the group had caught up. */
 function measure(history, rows) {
   history.isPaused = rows.some(row => row.endOffset === null);
-  if (history.isPaused) return;
+  if (history.isPaused || !hasLag(rows)) return;
   const toMs = Date.now();
   const largest = rows.reduce((most, row) => Math.max(most, row.lag), 0);
   addPoint(history, {fromMs: history.points.at(-1)?.toMs ?? toMs - LAG_MS, toMs, total: sum(rows, 'lag'), largest});
 }
 
 function one(view, group) {
-  const offsets = {words: ['group:offsets', group]};
+  const offsets = {words: wordsFor('group:offsets', [group])};
   const history = {points: []};
   view.poll(offsets, LAG_MS, async () => {
     const reply = await read(offsets.words);
@@ -74,7 +78,7 @@ function one(view, group) {
     return reply;
   });
   const drawCurve = curves(view, [LAG]);
-  const members = view.command(['group:members', group], 5000);
+  const members = view.command(wordsFor('group:members', [group]), 5000);
   const drawOffsets = withLag(view, {
     key: row => `${row.topic} ${row.partition}`,
     none: 'It has committed no offset.',
@@ -97,7 +101,7 @@ function one(view, group) {
     ],
   });
   const drawLag = rows => h('div.provided',
-    rows.length > 0 && drawCurve(history),
+    hasLag(rows) && drawCurve(history),
     history.isPaused && h('p.problem', 'The curve pauses, because the end of a partition is unknown.'),
     h('div', drawOffsets(rows)));
   const explain = () => clientLink(group, 'group', 'Why is it slow?');

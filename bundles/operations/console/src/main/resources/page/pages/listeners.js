@@ -27,6 +27,7 @@ export default function listeners(view) {
   const source = view.command(['listener:list'], 3000);
   const brokers = new Brokers(view, BROKERS_MS);
   const journal = view.command(['change:list', '--local', '--top', '30'], 15_000);
+  const ownThreads = view.command(['config:show', 'num.network.threads'], 10_000);
   const threadsOf = row => flows.get(row.role)?.result?.processors.filter(one => one.listener === row.listener) ?? [];
   const tools = row => {
     const forms = formsOf(brokers, row.listener);
@@ -52,7 +53,7 @@ export default function listeners(view) {
   view.show(() => [
     drawGrid(brokers.areSeveral && addListener(brokers)),
     panel(brokers.areSeveral ? `Listeners of node ${session.nodeId}` : 'Listeners', source, drawListeners,
-      networkThreads('Network threads', flow.result?.listeners[0]?.processors),
+      networkThreads('Network threads', ownThreads.result?.value),
       handlerThreads('Handler threads', flow.result?.handlerThreads),
       !brokers.areSeveral && addListener(brokers)),
     !brokers.canBeAsked && h('p.note', 'This node is only a controller. The console of a broker shows the listeners of all brokers.'),

@@ -138,7 +138,7 @@ function deployed(view) {
   const drawDifferences = differences(view);
   const drawLive = table(view, {key: row => row.name, columns: LIVE});
   const draw = rows => {
-    if (!rows.length) return empty('No plugin is deployed. Copy a jar into the node’s folder deploy/, and it appears here.');
+    if (!rows.length) return empty('No plugin is deployed. Copy a jar or a Java source file into the node’s folder deploy/, and it appears here.');
     const isSettled = row => ['live', 'behind'].includes(row.state) && !row.hangs?.length
       && rows.some(other => other.name === row.name && other.state === 'live');
     const unsettled = new Set(rows.filter(row => !isSettled(row)).map(row => row.name));

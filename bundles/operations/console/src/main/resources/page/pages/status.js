@@ -3,7 +3,7 @@
 import {may} from '../api.js';
 import {h} from '../dom.js';
 import {time} from '../format.js';
-import {health, TONES} from '../health.js';
+import {health, probe, TONES} from '../health.js';
 import {badge, panel, table} from '../parts.js';
 
 const PAGE_ROWS = 12;
@@ -41,8 +41,8 @@ export default function status(view) {
     ],
   });
   view.show(() => {
-    const {result, error} = health;
-    if (!result || error) return panel('Status', {...health, result: undefined});
+    const {result, error = probe.error} = health;
+    if (!result || error) return panel('Status', {...health, error, result: undefined});
     return [
       verdict(result),
       result.conditions.length > 0 && panel(result.state === 'healthy' ? 'Notices' : 'Worst first', {result: result.conditions}, conditions),

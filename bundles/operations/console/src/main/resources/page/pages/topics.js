@@ -1,5 +1,6 @@
 // All topics. The page of one is in topic/.
 
+import {wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
@@ -15,7 +16,8 @@ const create = () => commandButton('Create a topic', {
     {name: 'partitions', label: 'Partitions', example: 'the cluster’s default', optional: true},
     {name: 'replicas', label: 'Replicas', example: 'the cluster’s default', optional: true},
   ],
-  words: ({name, partitions, replicas}) => ['topic:create', name, ...option('--partitions', partitions), ...option('--replication-factor', replicas)],
+  words: ({name, partitions, replicas}) =>
+    wordsFor('topic:create', [name], ...option('--partitions', partitions), ...option('--replication-factor', replicas)),
 });
 
 const filtersOf = config => [...new Set(Object.keys(config ?? {}).filter(key => key.startsWith('filter.')).map(key => key.split('.')[1]))];
@@ -43,7 +45,7 @@ function all(view) {
     showsInternal = !showsInternal;
     view.redraw();
   };
-  const shown = rows => ownFirst(fitting(rows.filter(row => showsInternal || !row.internal)));
+  const shown = rows => fitting(ownFirst(rows.filter(row => showsInternal || !row.internal)));
   view.show(() => panel('Topics', source, rows => draw(shown(rows)), create(),
     h('button', {type: 'button', onclick: toggle}, showsInternal ? 'Hide internal topics' : 'Show internal topics'), input()));
 }

@@ -1,6 +1,6 @@
 // The contract of a topic, and its forms. They send only what was edited, since contract:set keeps the rest.
 
-import {may} from '../api.js';
+import {may, wordsFor} from '../api.js';
 import {commandButton, editButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
@@ -40,11 +40,11 @@ async function contractForm(topic) {
   ];
   const words = values => {
     const edited = (name, value = values[name]) => differs(before[name], values[name]) && value;
-    return ['contract:set', topic,
+    return wordsFor('contract:set', [topic],
       ...option('--mode', edited('mode')),
       ...option('--dead-letter-topic', edited('letters')),
       ...option('--rule', edited('rules', orNone(values.rules))),
-      ...layoutWords(before.value, values)];
+      ...layoutWords(before.value, values));
   };
   return {title: `The contract of ${topic}`, about: ABOUT, fields, words, changes: before.isSet && (values => edits(fields, values)), draw: outcomeOfEdit};
 }
@@ -52,14 +52,14 @@ async function contractForm(topic) {
 async function keyForm(topic) {
   const {key} = contractOf(topic, await readSettings(topic));
   const fields = layoutFields(key);
-  const words = values => ['contract:set', topic, '--key', ...layoutWords(key, values)];
+  const words = values => wordsFor('contract:set', [topic], '--key', ...layoutWords(key, values));
   return {title: `The schema of the keys of ${topic}`, about: ABOUT, fields, words, changes: values => edits(fields, values), draw: outcomeOfEdit};
 }
 
 const remove = topic => commandButton('Remove', {
   title: `Remove the contract of ${topic}`,
   about: 'Its dead letters stay.',
-  words: ['contract:unset', topic],
+  words: wordsFor('contract:unset', [topic]),
   danger: true,
 });
 

@@ -1,12 +1,13 @@
 // The newest dead letters of a topic, while its contract makes them.
 
-import {read} from '../api.js';
+import {read, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
+import {force, forced} from '../fields.js';
 import {time} from '../format.js';
 import {clientLink, link, panel, table} from '../parts.js';
 import {outcome} from '../results.js';
-import {payload} from './records.js';
+import {valueOf} from './records.js';
 import {contractOf} from './stored.js';
 
 const LETTERS_MS = 5000;
@@ -16,7 +17,11 @@ const header = (row, name) => row.headers.findLast(one => one.key === 'contract.
 const replay = topic => commandButton('Replay', {
   title: `Replay the dead letters of ${topic}`,
   about: 'Those that pass the contract now are sent to the topic, each once. A dry run counts them.',
-  words: ['contract:replay', topic],
+  fields: [
+    force('Even into a compacted topic, where an old letter replaces the newer value of its key.'),
+    {name: 'again', label: 'Transform again', choices: ['no', 'yes'], help: 'Also the letters in which a changed transform could rewrite a field twice.'},
+  ],
+  words: values => wordsFor('contract:replay', [topic], ...forced(values), ...(values.again === 'yes' ? ['--transform-again'] : [])),
   draw: outcome,
 });
 
@@ -31,13 +36,13 @@ export function deadLetters(view, topic, settings) {
       {title: 'Time', cell: row => time(row.timeMs)},
       {title: 'From', wrap: true, cell: row => [clientLink(header(row, 'client.id')), h('div.note', header(row, 'principal'))]},
       {title: 'Why', wrap: true, cell: row => header(row, 'reason') ?? '–'},
-      {title: 'Value', wrap: true, cell: row => payload(row.decodedValue, row.value, row.valueEncoding, 'tombstone')},
+      {title: 'Value', wrap: true, cell: row => valueOf(row)},
     ],
   });
   let source = {};
   const follow = letters => {
     source.isEnded = true;
-    const words = ['topic:read', letters, '--count', '5'];
+    const words = wordsFor('topic:read', [letters], '--count', '5');
     source = {letters, words};
     if (letters) view.poll(source, LETTERS_MS, () => read(words));
   };

@@ -1,5 +1,6 @@
 // One topic: what it holds and demands, and below that its records, its rules or its settings.
 
+import {wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {force, forced} from '../fields.js';
@@ -34,14 +35,17 @@ const remove = topic => commandButton('Delete the topic', {
   title: `Delete ${topic}`,
   about: 'Its records are lost, and there is no undo.',
   fields: [force('Even if it is in use. A dry run shows by whom.')],
-  words: values => ['topic:delete', topic, ...forced(values)],
+  words: values => wordsFor('topic:delete', [topic], ...forced(values)),
   confirm: topic,
   danger: true,
   next: '#topics',
 });
 
 export default function page(view, topic, wantedPart) {
-  const sources = {partitions: view.command(['topic:partitions', topic], 5000), settings: view.command(['topic:settings', topic], 5000)};
+  const sources = {
+    partitions: view.command(wordsFor('topic:partitions', [topic]), 5000),
+    settings: view.command(wordsFor('topic:settings', [topic]), 5000),
+  };
   const part = PARTS.get(wantedPart) ?? PARTS.get('records');
   const panels = part.open(view, topic, sources);
   view.show(() => [

@@ -1,10 +1,10 @@
 // The records of a topic: the newest ones, and those that a search finds.
 
-import {read} from '../api.js';
+import {read, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
-import {count, time} from '../format.js';
+import {bytes, count, time} from '../format.js';
 import {badge, bar, panel, table} from '../parts.js';
 
 const TAIL_MS = 2000;
@@ -22,10 +22,25 @@ const FIELDS = [
   ['from', 'From offset', '0'],
 ];
 
-export function payload(decoded, text, encoding, none) {
+/** The node shows at most so many bytes of a key or value, and of a header. */
+const PAYLOAD_BYTES = 8192;
+const HEADER_BYTES = 256;
+
+const marks = (encoding, size, most) => [
+  encoding === 'base64' && [badge('base64'), ' '],
+  size > most && [badge(`cut off, of ${bytes(size)}`, 'warn'), ' '],
+];
+
+function payload(decoded, text, encoding, size, none) {
   if (text === null) return h('span.note', none);
-  return h('div.payload', decoded === null && encoding === 'base64' && [badge('base64'), ' '], decoded ?? text);
+  return h('div.payload', marks(decoded === null && encoding, size, PAYLOAD_BYTES), decoded ?? text);
 }
+
+export const valueOf = row => payload(row.decodedValue, row.value, row.valueEncoding, row.valueBytes, 'tombstone');
+
+const headersOf = ({headers, headerCount}) => h('div.note',
+  headers.map((header, i) => [i > 0 && ' · ', `${header.key}: `, marks(header.valueEncoding, header.valueBytes, HEADER_BYTES), String(header.value)]),
+  headerCount > headers.length && [' ', badge(`${count(headerCount - headers.length)} more headers`, 'warn')]);
 
 function records(view, none) {
   return table(view, {
@@ -35,11 +50,11 @@ function records(view, none) {
       {title: 'Time', cell: row => time(row.timeMs)},
       {title: 'Partition', field: 'partition', number: count},
       {title: 'Offset', field: 'offset', number: count},
-      {title: 'Key', wrap: true, cell: row => payload(row.decodedKey, row.key, row.keyEncoding, '–')},
+      {title: 'Key', wrap: true, cell: row => payload(row.decodedKey, row.key, row.keyEncoding, row.keyBytes, '–')},
       {title: 'Value', wrap: true, cell: row => [
-        payload(row.decodedValue, row.value, row.valueEncoding, 'tombstone'),
+        valueOf(row),
         ['aborted', 'pending'].includes(row.transaction) && badge(`transaction ${row.transaction}`, 'warn'),
-        h('div.note', row.headers.map(header => `${header.key}: ${header.value}`).join(' · ')),
+        headersOf(row),
       ]},
     ],
   });
@@ -54,12 +69,12 @@ const write = topic => commandButton('Write a record', {
     {name: 'partition', label: 'Partition', example: 'by the key', optional: true},
   ],
   words: ({value, key, headers, partition}) =>
-    ['topic:write', topic, value, ...option('--key', key), ...option('--header', headers), ...option('--partition', partition)],
+    wordsFor('topic:write', [topic, value], ...option('--key', key), ...option('--header', headers), ...option('--partition', partition)),
   dryRun: false,
 });
 
 export function tail(view, topic) {
-  const source = {words: ['topic:read', topic, '--count', '15']};
+  const source = {words: wordsFor('topic:read', [topic], '--count', '15')};
   let isPaused = false;
   view.poll(source, TAIL_MS, async () => {
     const reply = isPaused ? {} : await read(source.words);
@@ -92,7 +107,7 @@ async function fill(view, page) {
     do {
       // The node skips a partition only after 15 s without a leader, so a call after an obstacle must last longer.
       const limits = [`--count=${PAGE - page.rows.length}`, `--for=${page.obstacle ? '20s' : '1s'}`];
-      const {result, notes} = await read([...page.words, ...limits, ...(page.next ? [`--continue=${page.next}`] : [])]);
+      const {result, notes} = await read(page.words.toSpliced(1, 0, ...limits, ...option('--continue', page.next)));
       page.rows.push(...result.records);
       page.searched += result.searched;
       page.recordsLeftOut += result.recordsLeftOut;
@@ -129,7 +144,7 @@ export function search(view, topic) {
   };
   const onsubmit = event => {
     event.preventDefault();
-    begin({words: ['topic:search', topic, ...optionsOf(event.target)]});
+    begin({words: wordsFor('topic:search', [topic], ...optionsOf(event.target))});
   };
   const button = (label, onclick) => h('button', {type: 'button', onclick}, label);
   const onward = () => {

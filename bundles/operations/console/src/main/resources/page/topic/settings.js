@@ -1,18 +1,19 @@
 // The partitions and the settings of a topic.
 
+import {wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
 import {bytes, count} from '../format.js';
-import {badge, bar, panel, table} from '../parts.js';
+import {badge, bar, filtered, panel, table} from '../parts.js';
 
 const change = (topic, row) => commandButton('Change', {
   title: `Change ${row.key}`,
   about: row.about,
   fields: [{name: 'value', label: 'Value', value: row.value, isText: row.value?.includes('\n')}],
-  words: ({value}) => ['topic:set', topic, `${row.key}=${value}`],
+  words: ({value}) => wordsFor('topic:set', [topic, `${row.key}=${value}`]),
 });
 
-const unset = (topic, {key}) => commandButton('Unset', {title: `Unset ${key}`, words: ['topic:unset', topic, key]});
+const unset = (topic, {key}) => commandButton('Unset', {title: `Unset ${key}`, words: wordsFor('topic:unset', [topic, key])});
 
 export function partitions(view, source) {
   const size = row => row.endOffset - row.firstOffset;
@@ -36,6 +37,7 @@ export function partitions(view, source) {
 
 export function settings(view, topic, source) {
   let showsDefaults = false;
+  const {input, fitting} = filtered(view, row => `${row.key}=${row.value}`);
   const draw = table(view, {
     key: row => row.key,
     none: 'All settings have their defaults.',
@@ -49,10 +51,10 @@ export function settings(view, topic, source) {
     showsDefaults = !showsDefaults;
     view.redraw();
   };
-  return () => panel('Settings', source, rows => draw(rows.filter(row => showsDefaults || row.from === 'topic')),
+  return () => panel('Settings', source, rows => draw(fitting(rows.filter(row => showsDefaults || row.from === 'topic'))), source.result && input(),
     h('button', {onclick: toggle}, showsDefaults ? 'Hide defaults' : 'Show defaults'),
     commandButton('Set a value', {
       fields: [{name: 'key', label: 'Key', example: 'retention.ms'}, {name: 'value', label: 'Value'}],
-      words: ({key, value}) => ['topic:set', topic, `${key}=${value}`],
+      words: ({key, value}) => wordsFor('topic:set', [topic, `${key}=${value}`]),
     }));
 }

@@ -1,6 +1,6 @@
 // Reads a topic's contract and transforms from the rows of topic:settings, and tells how a form differs from them.
 
-import {read} from '../api.js';
+import {read, wordsFor} from '../api.js';
 import {isShown} from '../fields.js';
 
 const CONTRACT = 'filter.contracts.';
@@ -8,7 +8,7 @@ const CONTRACT = 'filter.contracts.';
 /** A large schema, or one with imports, is stored compressed. */
 const PACKED = 'gzip:';
 
-export const readSettings = async topic => (await read(['topic:settings', topic])).result;
+export const readSettings = async topic => (await read(wordsFor('topic:settings', [topic]))).result;
 
 const own = rows => rows.filter(row => row.from === 'topic');
 const valueOf = (rows, key) => own(rows).find(row => row.key === key)?.value ?? '';

@@ -1,6 +1,6 @@
 // The masks and other transforms of a topic, and their form. It sends only what was edited, since transform:set keeps the rest.
 
-import {may} from '../api.js';
+import {may, wordsFor} from '../api.js';
 import {commandButton, editButton} from '../command.js';
 import {h} from '../dom.js';
 import {option} from '../fields.js';
@@ -57,11 +57,11 @@ async function form(topic, name) {
   if (!name) fields[0].problem = typed => all.some(one => one.name === typed.trim()) && 'A rule of this name exists. Use its button Change.';
   const words = values => {
     const edited = editedFields(fields, values);
-    return ['transform:set', topic, name ?? values.name,
+    return wordsFor('transform:set', [topic, name ?? values.name],
       ...edited.filter(field => OPTIONS.includes(field.name))
         .flatMap(field => option('--' + field.name, field.isList ? orNone(values[field.name]) : values[field.name])),
       ...(edited.some(field => field.name === 'also') ? option('--mask', orNone(values.also)) : []),
-      ...(edited.some(field => ['as', 'with', 'last'].includes(field.name)) ? [replacement(values)] : [])];
+      ...(edited.some(field => ['as', 'with', 'last'].includes(field.name)) ? [replacement(values)] : []));
   };
   return {
     title: name ? `The rule ${name} of ${topic}` : `A new rule for ${topic}`,
@@ -73,7 +73,11 @@ async function form(topic, name) {
   };
 }
 
-const remove = (topic, name) => commandButton('Remove', {title: `Remove the rule ${name}`, words: ['transform:unset', topic, name], danger: true});
+const remove = (topic, name) => commandButton('Remove', {
+  title: `Remove the rule ${name}`,
+  words: wordsFor('transform:unset', [topic, name]),
+  danger: true,
+});
 
 const effect = rule => h('div.payload', actionOf(rule), ' ', list(rule[actionOf(rule)]).join(', '),
   rule[SHOWN] && rule.mask && `; mask ${list(rule.mask).join(', ')}`, rule[SHOWN] && '; all others',

@@ -88,7 +88,8 @@ public final class ReplayCommand implements CommandProvider {
         } catch (CompletionException fault) {
             throw new IllegalArgumentException("the replay cannot begin: " + reason(fault), fault);
         }
-        return report.result("the letters of " + plan.letters().name()
+        return report.result((report.hasSent() ? "the" : "no") + " letters of "
+                + plan.letters().name()
                 + (plan.isDryRun() ? " would be replayed to " : " were replayed to ") + name
                 + (needsForce ? ", which is compacted and needs --force" : ""));
     }

@@ -57,6 +57,10 @@ final class ReplayReport {
         return counts.getOrDefault(outcome, 0L);
     }
 
+    boolean hasSent() {
+        return count(Outcome.SENT) > 0;
+    }
+
     /** The counts so far, in one line. */
     String line() {
         return Stream.of(Outcome.values())

@@ -44,6 +44,9 @@ final class CommandCalls {
     /** Half of the API's threads, so that the console can still remove a plugin whose commands hang. */
     private static final int OF_PLUGINS_AT_ONCE = 8;
 
+    /** The shell takes each later word as a value. */
+    private static final String END_OF_OPTIONS = "--";
+
     /** Whatever the shell might take for an option. */
     private static final Pattern OPTION = Pattern.compile("\\p{Pd}\\D");
 
@@ -277,6 +280,7 @@ final class CommandCalls {
 
     private static Optional<String> foreignOption(CommandSpec command, List<String> words) {
         return words.stream()
+                .takeWhile(word -> !word.equals(END_OF_OPTIONS))
                 .filter(word -> OPTION.matcher(word).lookingAt())
                 .map(word -> word.split("=", 2)[0])
                 .filter(option -> !command.httpOptions().contains(option))

@@ -126,8 +126,8 @@ class RoutesFuzzTest {
                             if (outcome.words().isEmpty()) {
                                 assertThat(outcome.exchange().responseText()).contains("unknown option=");
                             } else {
-                                assertThat(outcome.arguments())
-                                        .isEqualTo(words(input))
+                                assertThat(outcome.arguments()).isEqualTo(words(input));
+                                assertThat(outcome.arguments().stream().takeWhile(word -> !word.equals("--")))
                                         .filteredOn(word -> word.matches("(?s)\\p{Pd}[\\p{Pd}\\p{L}].*"))
                                         .allMatch(option -> option.matches("(?s)--(sort|top)(=.*)?"));
                             }

@@ -119,7 +119,7 @@ public final class RecordCommands implements CommandSet {
             details = """
                     It merges the partitions by timestamp, includes the records of open and aborted transactions, and
                     never creates the topic. The topic's contract or the schema registry decodes keys and values. In
-                    JSON, an encoding is `utf8` or `base64`, and each header has `key`, `value` and `valueEncoding`.
+                    JSON, an encoding is `utf8` or `base64`, and each header has `key`, `value`, `valueEncoding` and `valueBytes`.
 
                     Keys and values are cut off at 8 KiB, but their full size is reported. At most 32 headers are shown,
                     cut off at 256 bytes. The command skips a batch that has a record larger than 8 MiB, and stops
@@ -128,7 +128,7 @@ public final class RecordCommands implements CommandSet {
             console = Need.NAMED,
             httpOptions = {"--count", "--partition", "--from"})
     @JsonNames("partition offset timeMs key keyEncoding keyBytes value valueEncoding valueBytes headers"
-            + " decodedKey decodedValue")
+            + " headerCount decodedKey decodedValue")
     public Table read(Invocation call) {
         RequestContext reader = reader(call.caller(), call.word(0));
         int count = call.number("--count", 1, Query.MOST_RECORDS).orElse(Query.DEFAULT_RECORDS);
@@ -182,7 +182,7 @@ public final class RecordCommands implements CommandSet {
             })
     @JsonNames(
             "records{partition offset timeMs key keyEncoding keyBytes value valueEncoding valueBytes headers"
-                    + " decodedKey decodedValue transaction} searched searchedBytes recordsLeftOut partitionsLeftOut progress continue obstacle")
+                    + " headerCount decodedKey decodedValue transaction} searched searchedBytes recordsLeftOut partitionsLeftOut progress continue obstacle")
     public Details search(Invocation call) {
         Caller caller = call.caller();
         RequestContext reader = reader(caller, call.word(0));

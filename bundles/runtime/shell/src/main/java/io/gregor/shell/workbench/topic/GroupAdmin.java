@@ -93,6 +93,8 @@ public record GroupAdmin(Admin admin, Caller caller, String group) {
             throw new IllegalArgumentException("group=" + Printable.of(group) + " has no such offsets; name a --topic");
         }
         partitions.forEach(one -> caller.require(AclOperation.READ, ResourceType.TOPIC, one.topic()));
+        // Kafka's admin client would ask for a missing leader again and again, until its time is up.
+        partitions.forEach(one -> Topics.leader(Topics.find(image, one.topic(), OptionalInt.empty()), one.partition()));
         ToLongFunction<TopicPartition> wanted =
                 target.matches("\\d{1,18}") ? one -> Long.parseLong(target) : offsets(partitions, spec(target));
         ToLongFunction<TopicPartition> first = offsets(partitions, OffsetSpec.earliest());

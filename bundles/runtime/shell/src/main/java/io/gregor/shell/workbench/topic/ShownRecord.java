@@ -21,6 +21,7 @@ public record ShownRecord(
         Payload key,
         Payload value,
         Cell headers,
+        int headerCount,
         @Nullable String decodedKey,
         @Nullable String decodedValue) {
     private static final int PAYLOAD_BYTES = 8 * 1024;
@@ -35,16 +36,21 @@ public record ShownRecord(
                     .substring(0, Math.min(HEADER_BYTES, header.key().length()));
             Payload value = Payload.of(Utils.wrapNullable(header.value()), HEADER_BYTES);
             text.add(key + "=" + value.cell());
-            headers.add(
-                    new Details().with("key", key).with("value", value.cell()).with("valueEncoding", value.encoding()));
+            headers.add(new Details()
+                    .with("key", key)
+                    .with("value", value.cell())
+                    .with("valueEncoding", value.encoding())
+                    .with("valueBytes", value.sizeBytes()));
         });
+        int leftOut = record.headers().length - headers.size();
         return new ShownRecord(
                 partition,
                 record.offset(),
                 record.timestamp(),
                 Payload.of(record.key(), PAYLOAD_BYTES),
                 Payload.of(record.value(), PAYLOAD_BYTES),
-                new Cell(text.toString(), headers),
+                new Cell(text + (leftOut > 0 ? " … " + leftOut + " more" : ""), headers),
+                record.headers().length,
                 cut(decodedKey),
                 cut(decodedValue));
     }
@@ -79,6 +85,7 @@ public record ShownRecord(
                 .with("keyBytes", key.sizeBytes())
                 .with("valueEncoding", value.encoding())
                 .with("valueBytes", value.sizeBytes())
+                .with("headerCount", headerCount)
                 .with("decodedKey", decodedKey)
                 .with("decodedValue", decodedValue);
     }
