@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gregor.internal.change.ConfigChange;
+import io.gregor.internal.change.LiveConfig.Scope;
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.shared.listener.AcceptedProtocols;
+import io.gregor.shared.listener.LayoutChange;
 import io.gregor.shared.listener.ListenerLayout;
 import io.gregor.testing.FakeNodeConfig;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +68,26 @@ class AcceptedProtocolsTest {
                 .isInstanceOf(ConfigException.class);
         assertThatThrownBy(() -> AcceptedProtocols.check(new ConfigChange(secured, plain, Set.of(), true)))
                 .hasMessageContaining("listener:set CONTROLLER protocol=PLAINTEXT --cluster");
+    }
+
+    /** A rollback to 0.5 needs the deletion. */
+    @Test
+    void theStoredProtocolCanBeDeletedOnlyIfTheFileHasIt() {
+        LayoutRules.check(deletionBeside("SSL"), true);
+
+        assertThatThrownBy(() -> LayoutRules.check(deletionBeside("PLAINTEXT"), true))
+                .hasMessageContaining("cannot be deleted");
+    }
+
+    private static LayoutChange deletionBeside(String ofFile) {
+        NodeConfig file = FakeNodeConfig.of(Map.of(
+                "process.roles", "broker",
+                "listeners", "PLAINTEXT://h:9092",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:" + ofFile));
+        return new LayoutChange(
+                new ListenerLayout(file, Map.of(KEY, "SSL"), Map.of()),
+                Scope.CLUSTER,
+                Collections.singletonMap(KEY, null));
     }
 
     private static NodeConfig node(String roles, Map<String, String> cluster) {
