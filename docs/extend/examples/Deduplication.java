@@ -27,7 +27,8 @@ public final class Deduplication implements RecordFilter {
     private static final int MOST_IDS = 100_000;
 
     /** For each id, whether its batch is committed. */
-    private final Map<TopicPartition, SequencedMap<String, CompletableFuture<Boolean>>> partitions = new ConcurrentHashMap<>();
+    private final Map<TopicPartition, SequencedMap<String, CompletableFuture<Boolean>>> partitions =
+            new ConcurrentHashMap<>();
 
     @Override
     public void filterWrite(WrittenRecords records) {
@@ -37,7 +38,8 @@ public final class Deduplication implements RecordFilter {
         var ids = partitions.computeIfAbsent(records.partition(), _ -> new LinkedHashMap<>());
         synchronized (ids) {
             for (FilteredRecord record : records) {
-                Optional<CompletableFuture<Boolean>> earlier = record.header("id").map(ids::get);
+                Optional<CompletableFuture<Boolean>> earlier =
+                        record.header("id").map(ids::get);
                 if (earlier.isPresent() && !earlier.get().isDone()) {
                     records.suspend(earlier.get(), Duration.ofSeconds(4), _ -> filterWrite(records));
                     return;

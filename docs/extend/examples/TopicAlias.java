@@ -35,14 +35,24 @@ public final class TopicAlias implements RequestFilter {
     public void filterRequest(FilteredRequest request) {
         Renaming names = new Renaming(ALIAS, TOPIC, () -> request.attach(ALIAS));
         switch (ApiKeys.forId(request.apiKey())) {
-            case PRODUCE -> request.editBody(ProduceRequestData.class, data -> names.in(data.topicData(), t -> t.name(), (t, name) -> t.setName(name)));
-            case LIST_OFFSETS -> request.editBody(ListOffsetsRequestData.class, data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
-            case METADATA -> request.editBody(MetadataRequestData.class, data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
-            default -> request.editBody(FetchRequestData.class, data -> {
-                if (names.in(data.topics(), t -> t.topic(), (t, name) -> t.setTopic(name))) {
-                    data.setSessionEpoch(-1); // The later fetches of a session would not name the alias.
-                }
-            });
+            case PRODUCE ->
+                request.editBody(
+                        ProduceRequestData.class,
+                        data -> names.in(data.topicData(), t -> t.name(), (t, name) -> t.setName(name)));
+            case LIST_OFFSETS ->
+                request.editBody(
+                        ListOffsetsRequestData.class,
+                        data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
+            case METADATA ->
+                request.editBody(
+                        MetadataRequestData.class,
+                        data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
+            default ->
+                request.editBody(FetchRequestData.class, data -> {
+                    if (names.in(data.topics(), t -> t.topic(), (t, name) -> t.setTopic(name))) {
+                        data.setSessionEpoch(-1); // The later fetches of a session would not name the alias.
+                    }
+                });
         }
     }
 
@@ -53,17 +63,32 @@ public final class TopicAlias implements RequestFilter {
         }
         Renaming names = new Renaming(TOPIC, ALIAS, () -> {});
         switch (ApiKeys.forId(response.apiKey())) {
-            case PRODUCE -> response.editBody(ProduceResponseData.class, data -> names.in(data.responses(), t -> t.name(), (t, name) -> t.setName(name)));
-            case LIST_OFFSETS -> response.editBody(ListOffsetsResponseData.class, data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
-            case METADATA -> response.editBody(MetadataResponseData.class, data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
-            default -> response.editBody(FetchResponseData.class, data -> names.in(data.responses(), t -> t.topic(), (t, name) -> t.setTopic(name)));
+            case PRODUCE ->
+                response.editBody(
+                        ProduceResponseData.class,
+                        data -> names.in(data.responses(), t -> t.name(), (t, name) -> t.setName(name)));
+            case LIST_OFFSETS ->
+                response.editBody(
+                        ListOffsetsResponseData.class,
+                        data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
+            case METADATA ->
+                response.editBody(
+                        MetadataResponseData.class,
+                        data -> names.in(data.topics(), t -> t.name(), (t, name) -> t.setName(name)));
+            default ->
+                response.editBody(
+                        FetchResponseData.class,
+                        data -> names.in(data.responses(), t -> t.topic(), (t, name) -> t.setTopic(name)));
         }
     }
 
     private record Renaming(String from, String to, Runnable whenFound) {
         /** Returns whether a topic has had the name. A request for the metadata of all topics has no list. */
         <T> boolean in(Collection<T> topics, Function<T, String> name, BiConsumer<T, String> setName) {
-            var found = Stream.ofNullable(topics).flatMap(Collection::stream).filter(topic -> from.equals(name.apply(topic))).toList();
+            var found = Stream.ofNullable(topics)
+                    .flatMap(Collection::stream)
+                    .filter(topic -> from.equals(name.apply(topic)))
+                    .toList();
             found.forEach(topic -> {
                 setName.accept(topic, to);
                 whenFound.run();
