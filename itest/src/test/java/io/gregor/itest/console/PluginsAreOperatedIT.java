@@ -48,6 +48,8 @@ class PluginsAreOperatedIT {
             try {
                 await().until(() -> metrics().contains("plugin_tally_total" + PLUGIN + ",topic=\"waiting\"} 8"));
                 assertThat(owner.get("/api/tally/list").status()).isEqualTo(503);
+                assertThat(node.shell("plugin:metrics -o json").output())
+                        .contains("\"metric\":\"tally\",\"labels\":[\"topic=waiting\"],\"value\":8}");
 
                 tally.drop(2);
                 await().until(() -> {

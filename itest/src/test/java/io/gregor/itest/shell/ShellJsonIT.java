@@ -43,6 +43,7 @@ class ShellJsonIT {
             "client:explain",
             "filter:list",
             "plugin:list --cluster",
+            "plugin:metrics",
             "reassignment:list",
             "transaction:list");
 
