@@ -133,8 +133,11 @@ public final class Redirections implements Function, AutoCloseable {
     /** Writes the files of a job that has ended. A move would change a file's owner and permissions, and replace a link. */
     void end(Job job, int status, boolean hasSucceeded) throws IOException {
         statuses.replace(job.command(), status);
-        for (Pending output : pending) {
-            if (output.job().equals(job) && pending.remove(output) && (hasSucceeded || !output.isStandardOutput())) {
+        List<Pending> ofJob =
+                pending.stream().filter(output -> output.job().equals(job)).toList();
+        pending.removeAll(ofJob);
+        for (Pending output : ofJob) {
+            if (hasSucceeded || !output.isStandardOutput()) {
                 try (OutputStream file = Files.newOutputStream(
                         output.file(),
                         CREATE,
