@@ -29,7 +29,8 @@ final class FilterFaults {
 
     private static Stream<String> logged(Node broker) {
         try {
-            return Files.lines(broker.home().resolve("logs/server.log")).filter(line -> line.contains(LOGGED));
+            return Files.readAllLines(broker.home().resolve("logs/server.log")).stream()
+                    .filter(line -> line.contains(LOGGED));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
