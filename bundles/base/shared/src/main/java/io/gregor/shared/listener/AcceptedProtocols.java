@@ -47,7 +47,7 @@ public record AcceptedProtocols(List<SecurityProtocol> all) {
                 .get(config.controllerListeners().getFirst().configPrefix() + SETTING);
     }
 
-    /** Returns the protocol that a listener accepts besides its own, given the listener's {@link #SETTING}. */
+    /** Returns the protocol that a listener accepts besides the protocol {@code own}, given the listener's {@link #SETTING}. */
     public static Optional<SecurityProtocol> second(@Nullable Object setting, SecurityProtocol own) {
         return Optional.ofNullable(setting)
                 .map(text -> parse(text.toString()))

@@ -30,7 +30,7 @@ public record ListenerChannels(
         RefCounted<ListenerAuthenticator> authenticator,
         SecurityParts parts,
         @Nullable ListenerChannels second) {
-    /** Each connection with TLS begins with this byte. As the first byte of a frame, it would mean a size of 336 MiB or more. */
+    /** Each connection with TLS begins with this byte. A frame of Kafka that began with this byte would have a size of 336 MiB or more. */
     private static final byte TLS_HANDSHAKE = 0x16;
 
     /** Returns the channels for a client that has sent these first bytes. */

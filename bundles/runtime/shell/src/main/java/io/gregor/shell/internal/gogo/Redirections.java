@@ -61,7 +61,7 @@ public final class Redirections implements Function, AutoCloseable {
         }
     }
 
-    /** Takes the function that tells which path the user means. */
+    /** Takes a function that resolves a typed path against the user's working directory. */
     public Redirections(UnaryOperator<String> paths) {
         this.paths = paths;
     }

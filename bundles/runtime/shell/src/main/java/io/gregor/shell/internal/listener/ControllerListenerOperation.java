@@ -68,7 +68,7 @@ public final class ControllerListenerOperation implements PeerOperation {
         this.authorizers = authorizers;
     }
 
-    /** The calls do no more than the Admin API does, so they need its right instead of the secret. */
+    /** The calls do no more than the Admin API does, so a caller needs ALTER_CONFIGS instead of the cluster secret. */
     @Override
     public boolean needsSecret(String operation) {
         return false;

@@ -47,7 +47,7 @@ public final class ListenerCluster implements ListenerChanges {
     @Reference(target = "(view=applied)", cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile @Nullable KRaftMetadataCache metadata;
 
-    /** Returns the brokers for one command, without those of its {@code --skip}. */
+    /** Returns the brokers for one command, without the brokers that the command's {@code --skip} names. */
     public ListenerBrokers brokers(Invocation call) {
         return new ListenerBrokers(
                 LateServices.require(peers, "brokers cannot be asked"),
@@ -91,11 +91,10 @@ public final class ListenerCluster implements ListenerChanges {
         return !AcceptedProtocols.of(LateServices.require(live, "settings cannot be changed")
                                 .current())
                         .isMoving()
-                && all.skipped().isEmpty()
-                && all.withOutdatedFiles(true).isEmpty();
+                && all.haveCurrentFiles();
     }
 
-    /** Returns all nodes for one command, without those of its {@code --skip}. */
+    /** Returns all nodes for one command, without the nodes that the command's {@code --skip} names. */
     ListenerNodes nodes(Invocation call) {
         return new ListenerNodes(
                 LateServices.require(peers, "nodes cannot be asked"),

@@ -145,7 +145,12 @@ final class ListenerNodes {
         return result;
     }
 
-    /** Returns those of all nodes, or only this node, whose files lack what the cluster defaults say about the listener. */
+    /** Whether no node is skipped, and the file of each node has what the cluster defaults say about the listener. */
+    boolean haveCurrentFiles() {
+        return skipped.isEmpty() && withOutdatedFiles(true).isEmpty();
+    }
+
+    /** Returns the nodes whose files lack what the cluster defaults say about the listener. Asks either the whole cluster or only this node. */
     List<Integer> withOutdatedFiles(boolean isOfCluster) {
         List<Integer> asked = ids(node -> (isOfCluster && !older.contains(node.id())) || node.isLocal());
         return ask(asked, new ControllerListenerCall(Step.CONFIRM, Map.of())).entrySet().stream()

@@ -145,8 +145,7 @@ final class ProtocolMove {
     private void leavePlainTextToFiles() {
         if (target == SecurityProtocol.PLAINTEXT
                 && stored.containsKey(edit.protocolKey())
-                && nodes.skipped().isEmpty()
-                && nodes.withOutdatedFiles(true).isEmpty()) {
+                && nodes.haveCurrentFiles()) {
             Map<String, @Nullable String> deleted = new TreeMap<>();
             stored.keySet().stream()
                     .filter(key -> key.startsWith(ListenerLayoutKeys.ofCluster(edit.name(), "")))
