@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ import org.apache.kafka.storage.internals.log.LogManager;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 
 /** One run of {@code gregor recover}: its steps in their order. Each refusal is a {@link UsageException}. Owned by the main thread. */
-record QuorumRecovery(NodeConfig config, Optional<Path> from, PrintStream out) {
+record QuorumRecovery(NodeConfig config, Optional<Path> from, InstantSource clock, PrintStream out) {
     private static final int CONNECT_LIMIT_MS = 3_000;
 
     void run(boolean isConfirmed) throws IOException {
@@ -59,7 +60,8 @@ record QuorumRecovery(NodeConfig config, Optional<Path> from, PrintStream out) {
                 out.print(RecoveryText.OF_BROKER);
                 return;
             }
-            RecoveredSnapshot snapshot = new RecoveredSnapshot(copy, margins(copy), voters(copy, own));
+            RecoveredSnapshot snapshot =
+                    new RecoveredSnapshot(copy, margins(copy), new RaisedNumbers(clock.instant()), voters(copy, own));
             requireSilence(copy);
             RecoveryText text = new RecoveryText(config, own.clusterId().orElseThrow(), snapshot);
             out.print(isConfirmed ? text.done(replaceFolder(snapshot)) : text.dryRun());

@@ -10,6 +10,7 @@ import io.gregor.tools.options.UsageException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -38,17 +39,17 @@ public final class RecoverCommand {
     public static void main(String[] args) {
         Path home =
                 Path.of(System.getProperty("gregor.home", "")).toAbsolutePath().normalize();
-        System.exit(run(List.of(args), home, System.out, System.err));
+        System.exit(run(List.of(args), home, InstantSource.system(), System.out, System.err));
     }
 
-    static int run(List<String> args, Path home, PrintStream out, PrintStream err) {
+    static int run(List<String> args, Path home, InstantSource clock, PrintStream out, PrintStream err) {
         if (CommandLine.asksForHelp(args)) {
             out.print(USAGE);
             return 0;
         }
         PrintStream errors = PrintableStream.ofMessages(err);
         try {
-            recover(new CommandLine("recover", args), home, PrintableStream.ofLines(out));
+            recover(new CommandLine("recover", args), home, clock, PrintableStream.ofLines(out));
             return 0;
         } catch (UsageException | InvalidSettingsException refused) {
             errors.println("gregor recover: " + refused.getMessage());
@@ -58,7 +59,7 @@ public final class RecoverCommand {
         return 1;
     }
 
-    private static void recover(CommandLine line, Path home, PrintStream out) throws IOException {
+    private static void recover(CommandLine line, Path home, InstantSource clock, PrintStream out) throws IOException {
         List<String> overrides = new ArrayList<>();
         Optional<Path> file = Optional.empty();
         Optional<Path> from = Optional.empty();
@@ -78,6 +79,6 @@ public final class RecoverCommand {
             }
         }
         Settings settings = Settings.read(file.orElseGet(DefaultFile::path), overrides);
-        new QuorumRecovery(ConfigParser.read(settings.provided(), home), from, out).run(isConfirmed);
+        new QuorumRecovery(ConfigParser.read(settings.provided(), home), from, clock, out).run(isConfirmed);
     }
 }

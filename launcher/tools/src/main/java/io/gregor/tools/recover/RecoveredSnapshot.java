@@ -26,18 +26,18 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
  * The snapshot with which a recovered quorum begins. The copy may lack the last changes, so the snapshot keeps no leader and no ISR, and
  * raises each number that the lost quorum may have given out meanwhile. Immutable.
  *
- * @param margins how many margins the numbers rise by. A recovery that replaces another recovery must rise above the numbers of both
+ * @param margins how many margins the offset rises by. The nodes of a replaced recovery follow only a quorum with more margins
  * @param voters the only voter of a dynamic quorum; empty for a static quorum
  */
-record RecoveredSnapshot(MetadataCopy copy, int margins, Optional<VoterSet> voters) {
+record RecoveredSnapshot(MetadataCopy copy, int margins, RaisedNumbers raised, Optional<VoterSet> voters) {
     private static final int RECORDS_IN_BATCH = 100;
 
     OffsetAndEpoch id() {
-        return new OffsetAndEpoch(copy.endOffset() + margins * Recovery.OFFSET_MARGIN, raised(copy.epoch()));
+        return new OffsetAndEpoch(copy.endOffset() + margins * Recovery.OFFSET_MARGIN, raised.epoch(copy.epoch()));
     }
 
-    private int raised(int epoch) {
-        return Math.addExact(epoch, Math.multiplyExact(margins, Recovery.EPOCH_MARGIN));
+    long nextProducerId() {
+        return raised.nextProducerId(copy.image().producerIds().nextProducerId());
     }
 
     /** The file appears under its name only when it is whole and on the disk. */
@@ -79,8 +79,8 @@ record RecoveredSnapshot(MetadataCopy copy, int margins, Optional<VoterSet> vote
                             .setIsr(List.of())
                             .setEligibleLeaderReplicas(null)
                             .setLastKnownElr(null)
-                            .setLeaderEpoch(raised(partition.leaderEpoch()))
-                            .setPartitionEpoch(raised(partition.partitionEpoch()));
+                            .setLeaderEpoch(raised.epoch(partition.leaderEpoch()))
+                            .setPartitionEpoch(raised.epoch(partition.partitionEpoch()));
                 default -> {}
             }
             file.write(record);
@@ -88,13 +88,9 @@ record RecoveredSnapshot(MetadataCopy copy, int margins, Optional<VoterSet> vote
 
         @Override
         public void close(boolean isComplete) {
-            long nextId = Math.max(0, copy.image().producerIds().nextProducerId());
             file.write(
                     0,
-                    new ProducerIdsRecord()
-                            .setBrokerId(-1)
-                            .setBrokerEpoch(-1)
-                            .setNextProducerId(nextId + margins * Recovery.PRODUCER_ID_MARGIN));
+                    new ProducerIdsRecord().setBrokerId(-1).setBrokerEpoch(-1).setNextProducerId(nextProducerId()));
             file.close(isComplete);
         }
     }

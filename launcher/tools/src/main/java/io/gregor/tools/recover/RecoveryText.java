@@ -2,7 +2,6 @@ package io.gregor.tools.recover;
 
 import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
-import io.gregor.shared.metadata.Recovery;
 import java.nio.file.Path;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.utils.Utils;
@@ -24,15 +23,11 @@ record RecoveryText(NodeConfig config, String clusterId, RecoveredSnapshot snaps
                   * Topics, ACLs, users, masks and settings from after the last change are lost.
                     A right that was taken away since then comes back.
                   * Each partition waits for all its replicas, and then takes the most recent log.
-                  * The epochs rise by %d, the offsets of the metadata by %d, and the producer ids by %d.
+                  * The quorum goes on at epoch=%d offset=%d, and the producer ids at %d.
 
                 dry run: nothing was changed
                 """.formatted(
-                        config.nodeId(),
-                        address(),
-                        snapshot.margins() * Recovery.EPOCH_MARGIN,
-                        snapshot.margins() * Recovery.OFFSET_MARGIN,
-                        snapshot.margins() * Recovery.PRODUCER_ID_MARGIN);
+                config.nodeId(), address(), snapshot.id().epoch(), snapshot.id().offset(), snapshot.nextProducerId());
     }
 
     String done(Path kept) {

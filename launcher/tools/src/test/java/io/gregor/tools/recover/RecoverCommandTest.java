@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -46,6 +47,7 @@ class RecoverCommandTest {
 
     private Path folder;
     private long nextOffset;
+    private Instant now = Instant.parse("2027-01-01T00:01:00Z");
 
     @BeforeEach
     void survive() throws IOException {
@@ -103,7 +105,7 @@ class RecoverCommandTest {
         PrintStream out = new PrintStream(text, true, UTF_8);
         List<String> words = Stream.concat(Stream.of(home + "/server.properties"), Stream.of(options))
                 .toList();
-        return RecoverCommand.run(words, home, out, out) + " " + text.toString(UTF_8);
+        return RecoverCommand.run(words, home, () -> now, out, out) + " " + text.toString(UTF_8);
     }
 
     private List<Path> files() throws IOException {
@@ -134,11 +136,11 @@ class RecoverCommandTest {
         MetadataCopy recovered = new MetadataCopy(folder);
         PartitionRegistration partition = recovered.image().topics().getPartition(TOPIC, 0);
         assertThat(partition).matches(Recovery::waits);
-        assertThat(partition.leaderEpoch).isEqualTo(7 + Recovery.EPOCH_MARGIN);
-        assertThat(partition.partitionEpoch).isEqualTo(9 + Recovery.EPOCH_MARGIN);
-        assertThat(recovered.image().producerIds().nextProducerId()).isEqualTo(2_000 + Recovery.PRODUCER_ID_MARGIN);
+        assertThat(partition.leaderEpoch).isEqualTo(1_000_060);
+        assertThat(partition.partitionEpoch).isEqualTo(1_000_060);
+        assertThat(recovered.image().producerIds().nextProducerId()).isEqualTo(1_000_060_000_000L);
         assertThat(recovered.endOffset()).isEqualTo(5 + Recovery.OFFSET_MARGIN);
-        assertThat(recovered.epoch()).isEqualTo(EPOCH + Recovery.EPOCH_MARGIN);
+        assertThat(recovered.epoch()).isEqualTo(1_000_060);
         assertThat(recovered.voters().voterIds()).containsExactly(1);
         assertThat(new MetadataCopy(kept()).endOffset()).isEqualTo(5);
     }
@@ -146,10 +148,35 @@ class RecoverCommandTest {
     @Test
     void aSecondRecoveryFromAnOldCopyRisesAboveTheFirst() throws IOException {
         recover("--yes");
+        now = now.plusSeconds(30);
 
         assertThat(recover("--from", kept().toString(), "--yes")).startsWith("0 ");
-        assertThat(new MetadataCopy(folder).image().producerIds().nextProducerId())
-                .isEqualTo(2_000 + 2 * Recovery.PRODUCER_ID_MARGIN);
+        assertThat(new MetadataCopy(folder).endOffset()).isEqualTo(5 + 2 * Recovery.OFFSET_MARGIN);
+    }
+
+    @Test
+    void aControllerThatKnowsNothingOfAnEarlierRecoveryRisesAboveIt() throws IOException {
+        recover("--yes");
+        Utils.delete(folder.toFile());
+        now = now.plusSeconds(30);
+
+        assertThat(recover("--from", kept().toString(), "--yes")).startsWith("0 ");
+        MetadataCopy recovered = new MetadataCopy(folder);
+        assertThat(recovered.epoch()).isEqualTo(1_000_090);
+        assertThat(recovered.image().topics().getPartition(TOPIC, 0).leaderEpoch)
+                .isEqualTo(1_000_090);
+        assertThat(recovered.image().producerIds().nextProducerId()).isEqualTo(1_000_090_000_000L);
+    }
+
+    @Test
+    void aClockThatIsBehindStillRaisesTheNumbersOfTheCopy() throws IOException {
+        recover("--yes");
+        now = Instant.EPOCH;
+
+        assertThat(recover("--yes")).startsWith("0 ");
+        MetadataCopy recovered = new MetadataCopy(folder);
+        assertThat(recovered.epoch()).isEqualTo(2_000_060);
+        assertThat(recovered.image().producerIds().nextProducerId()).isEqualTo(2_000_060_000_000L);
     }
 
     @Test

@@ -11,12 +11,6 @@ public final class Recovery {
     /** No metadata log grows this far by itself. The epochs of brokers are offsets, and so rise by this margin too. */
     public static final long OFFSET_MARGIN = 1_000_000_000_000L;
 
-    /** What a recovery adds to the epoch of the quorum, and to the epochs of each partition. */
-    public static final int EPOCH_MARGIN = 1_000_000;
-
-    /** What a recovery adds to the next producer id. */
-    public static final long PRODUCER_ID_MARGIN = 1_000_000_000L;
-
     private Recovery() {}
 
     /** Returns how many recoveries lie behind this offset of the metadata log. */

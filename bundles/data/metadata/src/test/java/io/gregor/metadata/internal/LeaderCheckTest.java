@@ -233,7 +233,7 @@ class LeaderCheckTest implements NetworkChannel {
     void aRecoveredQuorumIsFollowedUnlessItLacksAChangeOfThisNode() {
         own.epoch(1, 0).append(new TopicRecord()).commit().append(new NoOpRecord());
         remote = foreign.recoveredFrom(2);
-        leaderEpoch = Recovery.EPOCH_MARGIN + 1;
+        leaderEpoch = MetadataLog.RECOVERED_EPOCH + 1;
         assertThat(isPassed(1)).isTrue();
         assertThat(quorum.other()).isEmpty();
 
@@ -241,6 +241,17 @@ class LeaderCheckTest implements NetworkChannel {
         configure(THREE_VOTERS, "");
         assertThat(isPassed(1)).isFalse();
         assertThat(quorum.other().orElseThrow()).contains("from offset=3 on", "gregor recover --from");
+    }
+
+    @Test
+    void aNodeOfOneRecoveryDoesNotFollowAnotherRecoveryOfTheSameCopy() {
+        own.recoveredFrom(2).epoch(MetadataLog.RECOVERED_EPOCH + 1, 5).commit();
+        leaderEpoch = MetadataLog.RECOVERED_EPOCH + 600;
+        remote = foreign.recoveredFrom(2, leaderEpoch - 1).epoch(leaderEpoch, 50);
+        configure(THREE_VOTERS, "");
+
+        assertThat(isPassed(MetadataLog.RECOVERED_EPOCH + 1)).isFalse();
+        assertThat(quorum.other().orElseThrow()).contains("another quorum");
     }
 
     @Test

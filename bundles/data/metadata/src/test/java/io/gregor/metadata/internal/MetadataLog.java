@@ -34,6 +34,8 @@ import org.apache.kafka.snapshot.RecordsSnapshotWriter;
  * calls. Owned by the test thread.
  */
 final class MetadataLog implements AutoCloseable {
+    static final int RECOVERED_EPOCH = 1_000_000;
+
     private final Path directory;
     private final long history;
     private RaftState.Log opened;
@@ -95,7 +97,11 @@ final class MetadataLog implements AutoCloseable {
 
     /** Makes this the log that a recovery begins from a copy with this end offset. */
     MetadataLog recoveredFrom(long endOffset) {
-        OffsetAndEpoch id = new OffsetAndEpoch(endOffset + Recovery.OFFSET_MARGIN, Recovery.EPOCH_MARGIN);
+        return recoveredFrom(endOffset, RECOVERED_EPOCH);
+    }
+
+    MetadataLog recoveredFrom(long endOffset, int epoch) {
+        OffsetAndEpoch id = new OffsetAndEpoch(endOffset + Recovery.OFFSET_MARGIN, epoch);
         try (var writer = new RecordsSnapshotWriter.Builder()
                 .setRawSnapshotWriter(log().createNewSnapshotUnchecked(id).orElseThrow())
                 .build(MetadataRecordSerde.INSTANCE)) {
