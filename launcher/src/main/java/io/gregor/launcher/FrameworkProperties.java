@@ -38,6 +38,8 @@ final class FrameworkProperties {
         properties.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         properties.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, classPathPackages());
         properties.put("ds.lock.timeout.milliseconds", SLOWEST_ACTIVATION_MS);
+        // Configuration Admin would write the secrets of .cfg files to the disk. The node ends if that bundle stops.
+        properties.put("felix.cm.pm", "memory");
         properties.put("felix.resolver.parallelism", "1");
 
         properties.put("felix.log.level", "2");
