@@ -27,7 +27,7 @@ public final class FilterLeaderships {
     @GuardedBy("this")
     private final Set<Leadership> told = new HashSet<>();
 
-    private volatile long toldOffset = Long.MIN_VALUE;
+    private volatile MetadataImage toldImage = MetadataImage.EMPTY;
 
     private record Leadership(TopicIdPartition partition, int leaderEpoch) {}
 
@@ -37,7 +37,7 @@ public final class FilterLeaderships {
 
     /** Brings the filter up to the metadata of a request, and keeps the filter informed from then on. Call it within the filter's call. */
     public void beforeRecords(RecordFilter service, FilteredTopics topics, FilterRegistry registry) {
-        if (topics.image().offset() > toldOffset) {
+        if (isNews(topics.image())) {
             tell(service, topics, registry.nodeId());
         }
         if (!isWatching.get() && !isWatching.getAndSet(true)) {
@@ -46,7 +46,7 @@ public final class FilterLeaderships {
     }
 
     private synchronized void tell(RecordFilter service, FilteredTopics topics, int nodeId) {
-        if (topics.image().offset() <= toldOffset) {
+        if (!isNews(topics.image())) {
             return;
         }
         Set<Leadership> now = led(topics, nodeId);
@@ -60,7 +60,17 @@ public final class FilterLeaderships {
                 service.leadershipChanged(present.partition().topicPartition(), true);
             }
         }
-        toldOffset = topics.image().offset();
+        toldImage = topics.image();
+    }
+
+    /** Most changes of the metadata leave the topics and their settings alone, and then need no walk through all topics. */
+    private boolean isNews(MetadataImage image) {
+        MetadataImage last = toldImage;
+        return image.offset() > last.offset() && differs(image, last);
+    }
+
+    private static boolean differs(MetadataImage image, MetadataImage other) {
+        return image.topics() != other.topics() || image.configs() != other.configs();
     }
 
     private Set<Leadership> led(FilteredTopics topics, int nodeId) {
@@ -84,7 +94,7 @@ public final class FilterLeaderships {
             isWatching.set(false);
             return;
         }
-        var _ = metadata.await(image -> image.topics() != seen.topics() || image.configs() != seen.configs(), WAIT_MS)
+        var _ = metadata.await(image -> differs(image, seen), WAIT_MS)
                 .whenCompleteAsync((_, _) -> catchUp(metadata.image(), registry), THREADS);
     }
 
