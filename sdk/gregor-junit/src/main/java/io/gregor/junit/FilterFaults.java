@@ -1,21 +1,21 @@
 package io.gregor.junit;
 
-import io.gregor.junit.client.NotYetException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the exception of a record filter in the brokers' logs, because a broker tells its clients only to try again. Immutable. */
+/** Finds the exception of a filter in the brokers' logs, because a broker tells its clients only that the filter has failed. Immutable. */
 final class FilterFaults {
-    private static final Pattern REFUSAL = Pattern.compile("the record filter \\S+ of topic=\\S+ failed;");
+    private static final Pattern REFUSAL =
+            Pattern.compile("the record filter \\S+ of topic=\\S+ failed;|a filter of this request failed");
     private static final String LOGGED = "filter fault, the client gets an error";
 
     private FilterFaults() {}
 
     /** Returns the refusal itself if no filter has failed, or if the log does not have the exception yet. */
-    static RuntimeException explained(NotYetException refusal, Nodes nodes) {
+    static RuntimeException explained(RuntimeException refusal, Nodes nodes) {
         if (!REFUSAL.matcher(String.valueOf(refusal.getMessage())).find()) {
             return refusal;
         }

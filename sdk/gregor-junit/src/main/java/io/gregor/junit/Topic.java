@@ -57,7 +57,7 @@ public final class Topic {
         lease.await("a write to topic=" + name, () -> {
             try {
                 user.write(producerId, name, content);
-            } catch (NotYetException refused) {
+            } catch (NotYetException | IllegalArgumentException refused) {
                 throw FilterFaults.explained(refused, lease.nodes);
             }
         });
