@@ -86,11 +86,13 @@ public final class RecordCommands implements CommandSet {
                         + " or, without a key, any that has a leader"
             },
             example = "topic:write orders hello --key customer-7",
-            details = "It writes with `acks=all`, and never creates the topic.",
+            details = """
+                    It writes with `acks=all`, and never creates the topic. If a record filter drops the record, or a contract
+                    makes it a dead letter, the result says so, and `stored` is false.""",
             console = Need.NAMED,
             httpOptions = {"--key", "--header", "--partition"},
             auditedWords = 1)
-    @JsonNames("topic partition offset message")
+    @JsonNames("topic partition offset stored message")
     public Details write(Invocation call) {
         Caller caller = call.caller();
         caller.require(AclOperation.WRITE, ResourceType.TOPIC, call.word(0));
@@ -100,10 +102,12 @@ public final class RecordCommands implements CommandSet {
         RequestContext user = caller.context().orElse(null);
         if (user != null) {
             var topics = LateServices.require(pluginTopics, "topics cannot be written yet");
-            return RecordWriter.writeAs(
-                    user, topics, Topics.find(cluster.image(), call.word(0), partition), partition, content);
+            return cluster.with(calls -> RecordWriter.writeAs(
+                            user, topics, Topics.find(calls.image(), call.word(0), partition), partition, content)
+                    .describe(calls));
         }
-        return cluster.with(calls -> new RecordWriter(calls).write(call.word(0), partition, content));
+        return cluster.with(calls ->
+                new RecordWriter(calls).write(call.word(0), partition, content).describe(calls));
     }
 
     @Command(

@@ -24,10 +24,24 @@ record Fetches(
         BrokerCalls calls, TopicImage topic, @Nullable RequestContext reader) {
     /** Returns at least one batch, if there is one. The caller checks the partition's error code. */
     FetchResponseData.PartitionData ask(int partition, long offset, int maxBytes, IsolationLevel isolation) {
+        return ask(FetchRequest.CONSUMER_REPLICA_ID, partition, offset, maxBytes, isolation);
+    }
+
+    /** Returns the batches from an offset on as the log has them. The debugging id passes no record filter. */
+    MemoryRecords stored(int partition, long offset, int maxBytes) {
+        return records(
+                ask(FetchRequest.DEBUGGING_CONSUMER_ID, partition, offset, maxBytes, IsolationLevel.READ_UNCOMMITTED));
+    }
+
+    private FetchResponseData.PartitionData ask(
+            int replicaId, int partition, long offset, int maxBytes, IsolationLevel isolation) {
         FetchRequest.PartitionData wanted = new FetchRequest.PartitionData(
                 topic.id(), offset, FetchRequest.INVALID_LOG_START_OFFSET, maxBytes, Optional.empty());
-        FetchRequest.Builder request = FetchRequest.Builder.forConsumer(
+        FetchRequest.Builder request = new FetchRequest.Builder(
+                        ApiKeys.FETCH.oldestVersion(),
                         ApiKeys.FETCH.latestVersion(false),
+                        replicaId,
+                        -1,
                         0,
                         0,
                         Map.of(new TopicPartition(topic.name(), partition), wanted))

@@ -1,7 +1,6 @@
 package io.gregor.shell.workbench.topic;
 
 import io.gregor.shell.internal.brokers.BrokerCalls;
-import io.gregor.shell.internal.output.Details;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,16 +34,18 @@ public record RecordWriter(BrokerCalls calls) {
     public record Content(Optional<String> key, String value, Map<String, String> headers) {}
 
     /** Without a partition, a key picks the one that Java's producer would. */
-    public Details write(String name, OptionalInt chosen, Content content) {
+    public WrittenRecord write(String name, OptionalInt chosen, Content content) {
         TopicImage topic = Topics.find(calls.image(), name, chosen);
         int partition = chosen.orElseGet(() -> partition(topic, content.key()));
+        long timestamp = calls.time().milliseconds();
         ProduceRequestData request = new ProduceRequestData().setAcks(ALL_ACKS).setTimeoutMs(TIMEOUT_MS);
         request.topicData()
                 .add(new TopicProduceData()
                         .setName(name)
                         .setTopicId(topic.id())
-                        .setPartitionData(List.of(
-                                new PartitionProduceData().setIndex(partition).setRecords(records(content)))));
+                        .setPartitionData(List.of(new PartitionProduceData()
+                                .setIndex(partition)
+                                .setRecords(records(content, timestamp)))));
         PartitionProduceResponse result = calls.call(
                         Topics.leader(topic, partition),
                         ProduceRequest.builder(request),
@@ -60,25 +61,32 @@ public record RecordWriter(BrokerCalls calls) {
                 result.errorCode(),
                 result.errorMessage(),
                 "partition=" + name + "-" + partition + " has not acknowledged the record");
-        return written(name, partition, result.baseOffset());
+        return new WrittenRecord(topic, partition, result.baseOffset(), timestamp, null);
     }
 
     /** Writes for a user of the cluster, whom the topic's filters then see instead of the broker. */
-    public static Details writeAs(
+    public static WrittenRecord writeAs(
             RequestContext user,
             io.gregor.api.cluster.Topics topics,
             TopicImage topic,
             OptionalInt chosen,
             Content content) {
         int partition = chosen.orElseGet(() -> partition(topic, content.key()));
+        long timestamp = System.currentTimeMillis();
         ProducerRecord<byte[], byte[]> record = new ProducerRecord<>(
-                topic.name(), partition, content.key().map(Utils::utf8).orElse(null), Utils.utf8(content.value()));
+                topic.name(),
+                partition,
+                timestamp,
+                content.key().map(Utils::utf8).orElse(null),
+                Utils.utf8(content.value()));
         content.headers().forEach((key, value) -> record.headers().add(key, Utils.utf8(value)));
         try {
-            return written(
-                    topic.name(),
+            return new WrittenRecord(
+                    topic,
                     partition,
-                    topics.append(user, record).toCompletableFuture().join().offset());
+                    topics.append(user, record).toCompletableFuture().join().offset(),
+                    timestamp,
+                    user);
         } catch (CompletionException failed) {
             throw new IllegalArgumentException(
                     "partition=" + topic.name() + "-" + partition + " has not acknowledged the record: "
@@ -86,13 +94,6 @@ public record RecordWriter(BrokerCalls calls) {
                                     .getMessage(),
                     failed);
         }
-    }
-
-    private static Details written(String topic, int partition, long offset) {
-        return Details.message("topic=" + topic + " partition=" + partition + " offset=" + offset + " written")
-                .with("topic", topic)
-                .with("partition", partition)
-                .with("offset", offset);
     }
 
     private static int partition(TopicImage topic, Optional<String> key) {
@@ -107,13 +108,12 @@ public record RecordWriter(BrokerCalls calls) {
         return online.isEmpty() ? 0 : online.get(ThreadLocalRandom.current().nextInt(online.size()));
     }
 
-    private MemoryRecords records(Content content) {
+    private static MemoryRecords records(Content content, long timestamp) {
         Header[] headers = content.headers().entrySet().stream()
                 .map(header -> new RecordHeader(header.getKey(), Utils.utf8(header.getValue())))
                 .toArray(Header[]::new);
         byte[] key = content.key().map(Utils::utf8).orElse(null);
         return MemoryRecords.withRecords(
-                Compression.NONE,
-                new SimpleRecord(calls.time().milliseconds(), key, Utils.utf8(content.value()), headers));
+                Compression.NONE, new SimpleRecord(timestamp, key, Utils.utf8(content.value()), headers));
     }
 }

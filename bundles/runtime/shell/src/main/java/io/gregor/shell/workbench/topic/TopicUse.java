@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
@@ -24,6 +25,7 @@ import org.apache.kafka.common.requests.ShareGroupDescribeResponse;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.coordinator.group.GroupConfig;
+import org.apache.kafka.image.MetadataImage;
 import org.apache.kafka.image.TopicImage;
 
 /** What a topic holds and who uses it. It names only what the caller may describe. Owned by the thread that runs the command. */
@@ -123,12 +125,17 @@ public final class TopicUse {
                 .anyMatch(member -> member.subscribedTopicNames().contains(topic));
     }
 
+    /** Returns the topic to which a topic's contract sends bad records now. */
+    static Optional<String> deadLetterTopic(MetadataImage image, String source) {
+        Map<String, String> contract = PluginTopicConfigs.of(image, source);
+        String named = contract.getOrDefault(CONTRACT_DEAD_LETTERS, "");
+        return Optional.of(named.isEmpty() ? source + ".dead-letters" : named)
+                .filter(_ -> "dead-letter".equals(contract.get(CONTRACT_MODE)));
+    }
+
     private void findDeadLetters() {
         String source = PluginTopicConfigs.of(calls.image(), topic).getOrDefault(DEAD_LETTERS_OF, "");
-        Map<String, String> contract = PluginTopicConfigs.of(calls.image(), source);
-        String named = contract.getOrDefault(CONTRACT_DEAD_LETTERS, "");
-        if ("dead-letter".equals(contract.get(CONTRACT_MODE))
-                && topic.equals(named.isEmpty() ? source + ".dead-letters" : named)) {
+        if (deadLetterTopic(calls.image(), source).equals(Optional.of(topic))) {
             objections.add("it takes the dead letters of topic=" + shown(ResourceType.TOPIC, source));
         }
         calls.image().configs().resourceData().forEach((resource, config) -> {
