@@ -1,7 +1,9 @@
 package io.gregor.itest.plugins.cfg;
 
 import static io.gregor.itest.cluster.Waits.soon;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
@@ -29,6 +31,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The {@code PID.cfg} files in {@code deploy/}. Owned by the test thread. */
 class CfgFilesIT {
@@ -84,7 +87,11 @@ class CfgFilesIT {
         soon().untilAsserted(() -> assertThat(node.home().resolve("configured")).isEmptyDirectory());
     }
 
-    private void assertValuesAreHidden() {
+    private void assertValuesAreHidden() throws IOException {
+        try (var cached = Files.walk(node.home().resolve("run/cache"))) {
+            assertThat(cached.filter(Files::isRegularFile))
+                    .noneMatch(file -> contentOf(file.toFile(), ISO_8859_1).contains("hunter2"));
+        }
         for (String command : List.of(
                 "plugin:show SizeLimit",
                 "scr:info SizeLimit",
@@ -98,6 +105,31 @@ class CfgFilesIT {
                         + node.logText())
                 .contains("applied: SizeLimit.cfg", "at SizeLimit.<init>")
                 .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aRestoredFileDoesNotBringBackWhatWasRemovedOfItsRollout(@TempDir Path folder) throws IOException {
+        Path values = Files.writeString(folder.resolve("SizeLimit.cfg"), "max.bytes=1");
+        rollOut("SizeLimit", values);
+        rollOut("TopicAlias", Files.writeString(values, "max.bytes=2"));
+        operator.run("plugin:remove TopicAlias");
+
+        node.kill();
+        save("SizeLimit.cfg", "max.bytes=1");
+        node.restart();
+
+        awaitReason("the limit is 2");
+        assertThat(operator.run("plugin:list")).doesNotContain("TopicAlias");
+        assertThat(operator.run("plugin:list --cluster")).contains("removed on this node alone");
+        List.of("TopicAlias", "SizeLimit", "SizeLimit.cfg")
+                .forEach(name -> operator.run("plugin:remove " + name + " --cluster --force"));
+    }
+
+    private void rollOut(String example, Path values) throws IOException {
+        Path source = Files.copy(
+                Path.of("../docs/extend/examples", example + ".java"), values.resolveSibling(example + ".java"));
+        operator.run(
+                "plugin:rollout " + Folders.protect(source) + " " + Folders.protect(values) + " --for 1s --allow-idle");
     }
 
     @Test

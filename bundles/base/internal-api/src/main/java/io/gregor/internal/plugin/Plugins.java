@@ -22,13 +22,13 @@ public interface Plugins {
      * Puts a jar on trial. The future completes when the plugin serves its share or is refused, and never
      * exceptionally. The journal records the later result of the trial.
      */
-    CompletableFuture<Outcome> trial(Path jar, Terms terms, String who);
+    CompletableFuture<Outcome> trial(Path jar, Terms terms, Requester requester);
 
     /**
      * Ends a trial and keeps the plugin: it serves all connections, and its jar is copied to {@code deploy/}. The
      * future never completes exceptionally.
      */
-    CompletableFuture<Outcome> keep(String name, String who);
+    CompletableFuture<Outcome> keep(String name, Requester requester);
 
     /**
      * Asks the {@link io.gregor.api.shell.RemovalGuard} services of the serving plugin with this symbolic name or file
@@ -52,7 +52,7 @@ public interface Plugins {
      *
      * @param isForced whether it is removed even if the previous version does not start
      */
-    CompletableFuture<Outcome> remove(String name, String who, boolean isForced);
+    CompletableFuture<Outcome> remove(String name, Requester requester, boolean isForced);
 
     /**
      * Yields the {@code PluginFiles.identity} of each serving plugin by its symbolic name. That of a shipped plugin is empty, because

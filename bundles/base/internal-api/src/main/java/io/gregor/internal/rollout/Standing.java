@@ -8,6 +8,10 @@ package io.gregor.internal.rollout;
  * @param reason why it differs, on one line; else empty
  */
 public record Standing(Kind kind, String version, String reason) {
+    /** A command has removed the rolled-out file on this node alone. A restore of other files does not bring that file back. */
+    public static final Standing REMOVED = new Standing(
+            Kind.CHANGED, "", "it was removed on this node alone; remove it on all brokers, or roll it out again");
+
     /** The result of the comparison. */
     public enum Kind {
         /** The node has what the record says. */

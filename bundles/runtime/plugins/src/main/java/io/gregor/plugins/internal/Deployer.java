@@ -7,6 +7,7 @@ import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Plugin;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
@@ -277,20 +278,20 @@ public final class Deployer implements Plugins {
     }
 
     @Override
-    public CompletableFuture<Outcome> trial(Path jar, Terms terms, String who) {
-        return command(outcome -> trials.begin(jar, terms, who, outcome));
+    public CompletableFuture<Outcome> trial(Path jar, Terms terms, Requester requester) {
+        return command(outcome -> trials.begin(jar, terms, requester, outcome));
     }
 
     @Override
-    public CompletableFuture<Outcome> keep(String name, String who) {
-        return command(outcome -> trials.keep(name, who, outcome));
+    public CompletableFuture<Outcome> keep(String name, Requester requester) {
+        return command(outcome -> trials.keep(name, requester, outcome));
     }
 
     @Override
-    public CompletableFuture<Outcome> remove(String name, String who, boolean isForced) {
+    public CompletableFuture<Outcome> remove(String name, Requester requester, boolean isForced) {
         return command(outcome -> {
-            if (!trials.remove(name, who, outcome)) {
-                deployment.remove(name, who, isForced, outcome);
+            if (!trials.remove(name, requester, outcome)) {
+                deployment.remove(name, requester, isForced, outcome);
             }
         });
     }

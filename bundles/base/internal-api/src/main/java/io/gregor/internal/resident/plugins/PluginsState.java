@@ -4,6 +4,7 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.node.Role;
 import io.gregor.internal.plugin.BundleUse;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.plugin.ServingBundles;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.internal.plugin.Updates.Release;
@@ -178,7 +179,7 @@ public record PluginsState(
             Plugins.State state,
             String reason,
             long sinceMs,
-            String requestedBy,
+            Requester requestedBy,
             String missingPackage,
             Plugins.Origin origin,
             @Nullable Bundle bundle,

@@ -104,7 +104,8 @@ final class MissedRollouts {
                 .map(one -> one.getKey().rollout())
                 .collect(Collectors.toSet());
         return standings.entrySet().stream()
-                .filter(one -> restored.contains(one.getKey().rollout())
+                .filter(one -> (restored.contains(one.getKey().rollout())
+                                && !one.getValue().equals(Standing.REMOVED))
                         || (keeper.applied().record().lacks(one.getKey())
                                 && one.getValue().kind() != Kind.SKIPPED))
                 .map(Map.Entry::getKey)

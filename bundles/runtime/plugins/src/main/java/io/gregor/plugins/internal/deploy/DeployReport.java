@@ -5,6 +5,7 @@ import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Origin;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.nio.file.Path;
@@ -126,7 +127,7 @@ public final class DeployReport {
     void configured(PluginBundle plugin, List<String> files) {
         for (String file : files) {
             LOGGER.info("configuration applied: file={} plugin={}", file, plugin);
-            note("", plugin, plugin, State.APPLIED, "applied: " + file);
+            note(Requester.DEPLOY, plugin, plugin, State.APPLIED, "applied: " + file);
         }
     }
 
@@ -134,7 +135,7 @@ public final class DeployReport {
     void unapplied(PluginBundle file) {
         if (file.state() == Plugins.State.BROKEN) {
             LOGGER.error("configuration refused: file={} reason={}", file, file.reason());
-            note("", null, null, State.REFUSED, "refused: " + file + ": " + file.reason());
+            note(Requester.DEPLOY, null, null, State.REFUSED, "refused: " + file + ": " + file.reason());
         } else {
             LOGGER.warn("configuration is not applied: file={} reason={}", file, file.reason());
         }
@@ -146,21 +147,17 @@ public final class DeployReport {
     }
 
     private void note(
-            String who, @Nullable PluginBundle before, @Nullable PluginBundle after, State state, String result) {
-        note(
-                who,
-                who.isEmpty() ? "deploy" : "shell",
-                subject(before),
-                subject(after),
-                state,
-                result,
-                Map.of(EntryContext.KIND, KIND));
+            Requester requester,
+            @Nullable PluginBundle before,
+            @Nullable PluginBundle after,
+            State state,
+            String result) {
+        note(requester, subject(before), subject(after), state, result, Map.of(EntryContext.KIND, KIND));
     }
 
     /** Writes a change into the journal, with the states before and after as text. */
     public void note(
-            String who,
-            String source,
+            Requester requester,
             Map<String, String> before,
             Map<String, String> after,
             State state,
@@ -175,7 +172,14 @@ public final class DeployReport {
                     .findFirst()
                     .map(rollout -> Map.of(EntryContext.ROLLOUT, rollout))
                     .orElse(Map.of());
-            there.add(who, source, before, after, state, result, EntryContext.merged(notes, cause));
+            there.add(
+                    requester.who(),
+                    requester.source(),
+                    before,
+                    after,
+                    state,
+                    result,
+                    EntryContext.merged(notes, cause));
         }
     }
 

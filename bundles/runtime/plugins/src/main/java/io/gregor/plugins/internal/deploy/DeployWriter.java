@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -151,10 +152,10 @@ public final class DeployWriter {
     }
 
     /** Removes all versions of a plugin. It renames their files, and deletes none. */
-    public void remove(String name, String who) throws IOException {
+    public void remove(String name, Requester requester) throws IOException {
         for (PluginBundle version : versions(name)) {
             setAside(version.file());
-            version.requestedBy(who);
+            version.requestedBy(requester);
             deployment.gone(version.file());
         }
         deployment.protections().forget(name);

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.Snapshot;
 import io.gregor.plugins.internal.jar.JarIntake;
@@ -321,8 +322,8 @@ public final class Deployment implements DeployScanner.Receiver {
      * Removes one file of the plugin with this symbolic name or file name, by renaming the file to {@code *.removed}. An older version of the plugin
      * from another file may then serve again.
      */
-    public void remove(String name, String who, boolean isForced, CompletableFuture<Outcome> outcome) {
-        removals.begin(name, who, isForced, outcome);
+    public void remove(String name, Requester requester, boolean isForced, CompletableFuture<Outcome> outcome) {
+        removals.begin(name, requester, isForced, outcome);
     }
 
     public Protections protections() {

@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.cfg.CfgFile;
 import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
@@ -39,7 +40,7 @@ final class PendingRemovals {
      * Renames the file of the plugin with this symbolic name or file name, and takes its versions out. What an earlier
      * removal has left stays, because it may be an operator's only copy.
      */
-    void begin(String name, String who, boolean isForced, CompletableFuture<Outcome> outcome) {
+    void begin(String name, Requester requester, boolean isForced, CompletableFuture<Outcome> outcome) {
         PluginBundle plugin = find(name).orElse(null);
         if (plugin == null) {
             boolean isRemembered = !deployment.protections().named(name).isEmpty();
@@ -73,7 +74,7 @@ final class PendingRemovals {
         }
         PluginBundle serving = deployment.serving(plugin.name());
         PluginBundle leaving = serving != null && serving.file().equals(file) ? serving : plugin;
-        leaving.requestedBy(who);
+        leaving.requestedBy(requester);
         String stays = leaving.state() == State.BEHIND ? leaving.reason() : Libraries.stays(leaving.bundle());
         List<String> listeners = deployment.parts().servingStates().listenersOf(leaving.bundleId());
         if (stays.isEmpty() && !listeners.isEmpty()) {

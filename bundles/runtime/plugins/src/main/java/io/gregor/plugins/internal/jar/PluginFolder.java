@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
@@ -59,8 +60,20 @@ public final class PluginFolder {
     public static Path removedName(Path plugin) {
         Path free = plugin;
         for (int n = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); n++) {
-            free = plugin.resolveSibling(plugin.getFileName() + "." + n + ".removed");
+            free = removedName(plugin, n);
         }
         return free;
+    }
+
+    private static Path removedName(Path plugin, int n) {
+        return plugin.resolveSibling(plugin.getFileName() + "." + n + ".removed");
+    }
+
+    /** The files to which removals have renamed a plugin's file. */
+    public static List<Path> removedCopies(Path plugin) {
+        return IntStream.iterate(1, n -> n + 1)
+                .mapToObj(n -> removedName(plugin, n))
+                .takeWhile(Files::exists)
+                .toList();
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.switching;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Origin;
 import io.gregor.internal.plugin.Plugins.State;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.resident.plugins.PluginsState.Mark;
 import io.gregor.internal.resident.plugins.PluginsState.PluginCode;
 import io.gregor.internal.resident.plugins.PluginsState.PluginVersion;
@@ -38,7 +39,7 @@ public final class PluginBundle {
     private List<List<Figure>> trial = List.of();
     private StepTimes times = new StepTimes(0);
     private long deadlineNs;
-    private String requestedBy = "";
+    private Requester requestedBy = Requester.DEPLOY;
     private String missingPackage = "";
     private boolean hasServed;
     private boolean isPresentAtStartup;
@@ -323,13 +324,13 @@ public final class PluginBundle {
         deadlineNs = until;
     }
 
-    /** The shell user who requested the current change; empty if a file event caused it. */
-    public String requestedBy() {
+    /** Who has asked for the current change. */
+    public Requester requestedBy() {
         return requestedBy;
     }
 
-    public void requestedBy(String who) {
-        requestedBy = who;
+    public void requestedBy(Requester requester) {
+        requestedBy = requester;
     }
 
     /** During a trial, its terms and metrics by line. */

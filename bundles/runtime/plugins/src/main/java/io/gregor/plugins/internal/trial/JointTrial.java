@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.PreparedChange;
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.cfg.CfgValues;
 import io.gregor.plugins.internal.cfg.PluginConfigurations;
 import io.gregor.plugins.internal.deploy.Deployment;
@@ -80,7 +81,7 @@ final class JointTrial {
     }
 
     /** Installs all bundles before it starts any, since they may need each other. If it throws, the caller calls {@link #end}. */
-    void begin(Plugins.Terms limits, String who) throws RefusedChangeException, IOException {
+    void begin(Plugins.Terms limits, Requester requester) throws RefusedChangeException, IOException {
         configurations.tryOut(values());
         deployment.libraries().supersede(files.superseded());
         JarIntake intake = deployment.parts().intake();
@@ -88,7 +89,7 @@ final class JointTrial {
         try {
             for (ReceivedFile jar : jars()) {
                 all.add(trials.install(
-                        jar.content(), intake.takeComplete(jar.content()), limits, TrialRules.OF_ROLLOUT, who));
+                        jar.content(), intake.takeComplete(jar.content()), limits, TrialRules.OF_ROLLOUT, requester));
             }
             List<PluginBundle> importers = importers();
             deployment
@@ -97,12 +98,12 @@ final class JointTrial {
                             .toList());
             for (PluginBundle importer : importers) {
                 deployment.parts().report().beginRollout(files.rollout(), importer.name());
-                installCopy(importer, limits, who);
+                installCopy(importer, limits, requester);
             }
             for (PluginBundle reader :
                     readers.stream().filter(one -> !importers.contains(one)).toList()) {
                 if (Reconfigurer.isReplaceable(reader)) {
-                    deployment.libraries().provideForCopy(installCopy(reader, limits, who));
+                    deployment.libraries().provideForCopy(installCopy(reader, limits, requester));
                 } else {
                     CfgValues before = configurations.given(reader);
                     deployment.reconfigurer().restart(reader, configurations.triedValues(reader));
@@ -135,12 +136,16 @@ final class JointTrial {
                 .toList();
     }
 
-    private PluginBundle installCopy(PluginBundle serving, Plugins.Terms limits, String who)
+    private PluginBundle installCopy(PluginBundle serving, Plugins.Terms limits, Requester requester)
             throws RefusedChangeException, IOException {
         Path jar = BundleFiles.jar(serving.bundle())
                 .orElseThrow(() -> new IOException("the jar of plugin=" + serving + " is gone"));
         Trial copy = trials.install(
-                serving.file(), deployment.parts().intake().copyOfInstalled(jar), limits, TrialRules.OF_ROLLOUT, who);
+                serving.file(),
+                deployment.parts().intake().copyOfInstalled(jar),
+                limits,
+                TrialRules.OF_ROLLOUT,
+                requester);
         all.add(copy);
         copies.add(copy);
         return copy.plugin();
@@ -231,7 +236,7 @@ final class JointTrial {
     }
 
     /** Writes the files into {@code deploy/}, and lets what was on trial serve for good. */
-    void keep(String who) throws RefusedChangeException, IOException {
+    void keep(Requester requester) throws RefusedChangeException, IOException {
         secure();
         files.configure();
         endClasses(prepared -> {
@@ -242,7 +247,7 @@ final class JointTrial {
             if (copies.contains(trial)) {
                 trials.keepCopy(trial);
             } else {
-                trials.keepNow(trial, who);
+                trials.keepNow(trial, requester);
             }
         }
         deployment.writer().endKeeping();
@@ -256,12 +261,12 @@ final class JointTrial {
     }
 
     /** Takes back whatever is still on trial, plugins before their libraries. */
-    void end(String who) {
+    void end(Requester requester) {
         endClasses(PreparedChange::undo);
         deployment.writer().endKeeping();
         for (int i = all.size() - 1; i >= 0; i--) {
             if (trials.has(all.get(i))) {
-                trials.remove(all.get(i).plugin().name(), who, new CompletableFuture<>());
+                trials.remove(all.get(i).plugin().name(), requester, new CompletableFuture<>());
             }
         }
         configurations.tryOut(Map.of());

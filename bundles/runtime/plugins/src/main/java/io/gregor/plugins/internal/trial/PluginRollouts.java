@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.rollout.Candidate;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.LocalPlugins;
@@ -139,7 +140,7 @@ public final class PluginRollouts implements RolloutKind {
                     new Plugins.Terms(ALL_CONNECTIONS, Duration.ZERO, terms.errorPercent(), terms.latencyFactor());
             DeployerCalls.await(deployer.call(() -> {
                 files.announce();
-                trial.begin(limits, terms.who());
+                trial.begin(limits, Requester.inShell(terms.who()));
                 return trial.begun();
             }));
             if (!fault().isEmpty()) {
@@ -177,8 +178,8 @@ public final class PluginRollouts implements RolloutKind {
             notes = deployer.call(() -> {
                 Map<String, String> noted = undo.note(files.all());
                 files.announce();
-                trial.keep(terms.who());
-                files.complete(undo.rolledOut(), terms.who());
+                trial.keep(Requester.inShell(terms.who()));
+                files.complete(undo.rolledOut(), Requester.inShell(terms.who()));
                 for (ReceivedFile one : files.all()) {
                     recorded.withdraw(one.subject(), List.of(one.change().value(Change.WITHDRAWN)));
                     if (files.all().size() > 1) {
@@ -201,7 +202,7 @@ public final class PluginRollouts implements RolloutKind {
         public void close() {
             deployer.call(
                     () -> {
-                        trial.end(terms.who());
+                        trial.end(Requester.inShell(terms.who()));
                         return delete();
                     },
                     this::delete);

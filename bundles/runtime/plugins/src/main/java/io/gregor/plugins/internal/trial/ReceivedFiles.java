@@ -1,5 +1,6 @@
 package io.gregor.plugins.internal.trial;
 
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.rollout.Change;
 import io.gregor.plugins.internal.cfg.CfgFile;
 import io.gregor.plugins.internal.deploy.Deployment;
@@ -104,10 +105,10 @@ record ReceivedFiles(Deployment deployment, Path directory, List<ReceivedFile> a
     }
 
     /** Removes the plugins that are to go, and notes all files as the last rollout of their subjects. */
-    void complete(RolledOutPlugins rolledOut, String who) throws IOException {
+    void complete(RolledOutPlugins rolledOut, Requester requester) throws IOException {
         for (ReceivedFile one : all) {
             if (one.isRemoval() && !one.isCfg()) {
-                deployment.writer().remove(one.subject(), who);
+                deployment.writer().remove(one.subject(), requester);
             }
             rolledOut.add(one.subject(), one.sent());
         }

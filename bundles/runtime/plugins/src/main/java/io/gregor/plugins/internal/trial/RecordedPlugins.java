@@ -1,6 +1,7 @@
 package io.gregor.plugins.internal.trial;
 
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.rollout.Change;
 import io.gregor.internal.rollout.LocalPlugins;
 import io.gregor.internal.rollout.RolloutKind;
@@ -108,7 +109,7 @@ final class RecordedPlugins implements LocalPlugins {
                         .toList());
                 for (ReceivedFiles files : received) {
                     List<String> missed = missed(files);
-                    files.complete(history.rolledOut(), "");
+                    files.complete(history.rolledOut(), Requester.DEPLOY);
                     missed.forEach(history.rolledOut()::forgetPrevious);
                 }
                 deployment.reconfigurer().poll(trials.shown());

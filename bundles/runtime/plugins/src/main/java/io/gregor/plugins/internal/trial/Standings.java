@@ -8,7 +8,9 @@ import io.gregor.internal.rollout.Standing;
 import io.gregor.internal.rollout.Standing.Kind;
 import io.gregor.plugins.internal.cfg.CfgFile;
 import io.gregor.plugins.internal.deploy.Deployment;
+import io.gregor.plugins.internal.jar.PluginFolder;
 import io.gregor.plugins.internal.switching.PluginBundle;
+import io.gregor.shared.properties.DeployFolder;
 import io.gregor.shared.properties.PluginFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,8 +76,12 @@ final class Standings {
             return Files.exists(file) ? other : new Standing(Kind.SAME, "", "");
         }
         Optional<Path> sent = rolledOut.find(wanted.subject(), wanted.digest());
-        if (sent.isEmpty() || !SaltedCfg.read(sent.get()).isIn(file)) {
+        if (sent.isEmpty()) {
             return other;
+        }
+        SaltedCfg values = SaltedCfg.read(sent.get());
+        if (!values.isIn(file)) {
+            return Files.notExists(file) && isSetAside(wanted.subject(), values::isIn) ? Standing.REMOVED : other;
         }
         return deployment.reconfigurer().shown().stream()
                 .filter(row -> row.file().equals(file) && row.state() == State.BROKEN)
@@ -101,9 +107,32 @@ final class Standings {
         if (serving != null && deployment.hasReturned(serving.file())) {
             return new Standing(Kind.RESTORED, version, RETURNED);
         }
-        return failure(wanted, serving)
-                .map(reason -> new Standing(Kind.FAILED, version, reason))
-                .orElse(new Standing(Kind.CHANGED, version, BY_HAND));
+        Optional<String> failure = failure(wanted, serving);
+        if (failure.isPresent()) {
+            return new Standing(Kind.FAILED, version, failure.get());
+        }
+        return serving == null && wasRemoved(wanted) ? Standing.REMOVED : new Standing(Kind.CHANGED, version, BY_HAND);
+    }
+
+    private boolean wasRemoved(LocalPlugins.Wanted wanted) throws IOException {
+        Optional<Path> sent = rolledOut.find(wanted.subject(), wanted.digest());
+        return sent.isPresent()
+                && isSetAside(
+                        DeployFolder.copyName(sent.get()),
+                        file -> PluginFiles.digest(file).equals(wanted.digest()));
+    }
+
+    private interface FileTest {
+        boolean holdsFor(Path file) throws IOException;
+    }
+
+    private boolean isSetAside(String name, FileTest hasContent) throws IOException {
+        for (Path removed : PluginFolder.removedCopies(deployment.writer().file(name))) {
+            if (hasContent.holdsFor(removed)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean lacksConfiguration(PluginBundle serving) {

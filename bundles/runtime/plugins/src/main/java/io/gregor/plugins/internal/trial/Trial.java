@@ -4,6 +4,7 @@ import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.judge.TrialJudge;
 import io.gregor.plugins.internal.switching.PluginBundle;
@@ -29,7 +30,7 @@ final class Trial {
     private final Path copy;
     private final Terms terms;
     private final TrialRules rules;
-    private final String who;
+    private final Requester requester;
     private final CompletableFuture<Outcome> begun = new CompletableFuture<>();
     private @Nullable TrialJudge judge;
     private long beganMs;
@@ -43,11 +44,11 @@ final class Trial {
      *
      * @param copy a copy of the jar, kept until the trial ends
      */
-    Trial(PluginBundle plugin, Path copy, Terms terms, TrialRules rules, String who) {
+    Trial(PluginBundle plugin, Path copy, Terms terms, TrialRules rules, Requester requester) {
         this.plugin = plugin;
         this.copy = copy;
         this.terms = terms;
-        this.who = who;
+        this.requester = requester;
         this.rules = rules;
     }
 
@@ -63,9 +64,9 @@ final class Trial {
         return terms;
     }
 
-    /** The shell user who started the trial. */
-    String who() {
-        return who;
+    /** Who has started the trial. */
+    Requester requester() {
+        return requester;
     }
 
     /** The notes of its entries in the journal. A trial has an id of its own, because another command or the node may end it. */
@@ -149,7 +150,7 @@ final class Trial {
                 new Figure("sharePercent", terms.sharePercent(), "share=" + terms.sharePercent() + "%"),
                 new Figure("maxErrorsPercent", errors, "maxErrors=" + errors + "%"),
                 new Figure("maxLatencyFactor", latency, "maxLatency=" + latency + "x"),
-                Figure.of("begunBy", who));
+                Figure.of("begunBy", requester.who()));
     }
 
     /** The limits, the time and the metrics of a trial that serves, a line each. */

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.change.Journal.State;
 import io.gregor.internal.plugin.Plugins.Figure;
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.deploy.DeployReport;
 import io.gregor.plugins.internal.jar.RefusedChangeException;
 import io.gregor.plugins.internal.judge.TrialJudge;
@@ -17,8 +18,6 @@ import org.slf4j.LoggerFactory;
 /** Reports trial events to the shell user, the log and the journal. Owned by the deployer thread. */
 final class TrialReport {
     private static final Logger LOGGER = LoggerFactory.getLogger(TrialReport.class);
-    private static final String SHELL = "shell";
-    private static final String NODE = "node";
 
     private final DeployReport report;
 
@@ -39,8 +38,7 @@ final class TrialReport {
                 shown(previous),
                 Figure.line(trial.limits()));
         report.note(
-                trial.who(),
-                SHELL,
+                trial.requester(),
                 without(trial, previous),
                 with(trial, previous),
                 State.ON_TRIAL,
@@ -61,8 +59,7 @@ final class TrialReport {
                 fault,
                 metrics(trial));
         report.note(
-                "",
-                NODE,
+                Requester.NODE,
                 with(trial, previous),
                 without(trial, previous),
                 State.APPLIED,
@@ -71,15 +68,14 @@ final class TrialReport {
     }
 
     /** Reports that the plugin now serves all connections. */
-    Outcome kept(Trial trial, @Nullable PluginBundle previous, String who, String source) {
+    Outcome kept(Trial trial, @Nullable PluginBundle previous, Requester requester) {
         LOGGER.info(
                 "plugin kept after its trial: plugin={} instead={} {}",
                 trial.plugin(),
                 shown(previous),
                 metrics(trial));
         report.note(
-                who,
-                source,
+                requester,
                 with(trial, previous),
                 Map.of(subject(trial), trial.plugin().version()),
                 State.APPLIED,
@@ -98,11 +94,10 @@ final class TrialReport {
     }
 
     /** Reports that the operator ended the trial. */
-    Outcome removed(Trial trial, @Nullable PluginBundle previous, String who) {
+    Outcome removed(Trial trial, @Nullable PluginBundle previous, Requester requester) {
         LOGGER.info("trial ended: plugin={} now={} {}", trial.plugin(), shown(previous), metrics(trial));
         report.note(
-                who,
-                SHELL,
+                requester,
                 with(trial, previous),
                 without(trial, previous),
                 State.APPLIED,

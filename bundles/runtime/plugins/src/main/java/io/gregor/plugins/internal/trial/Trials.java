@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.trial;
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.State;
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
 import io.gregor.plugins.internal.jar.JarIntake;
@@ -61,14 +62,14 @@ public final class Trials {
     }
 
     /** Puts a jar on trial. {@link #poll} continues from there. */
-    public void begin(Path jar, Terms terms, String who, CompletableFuture<Outcome> outcome) {
+    public void begin(Path jar, Terms terms, Requester requester, CompletableFuture<Outcome> outcome) {
         try {
             if (Files.isDirectory(jar)) {
                 throw new RefusedChangeException(
                         "a folder has neither a handler nor a filter that could be tried", "copy it into deploy/");
             }
             JarIntake.CheckedJar taken = parts.shipped().takeForDeploy(jar);
-            var _ = start(install(jar, taken, terms, TrialRules.OF_COMMAND, who))
+            var _ = start(install(jar, taken, terms, TrialRules.OF_COMMAND, requester))
                     .begun()
                     .thenAccept(outcome::complete);
         } catch (RefusedChangeException why) {
@@ -98,19 +99,19 @@ public final class Trials {
     }
 
     /** Installs a checked jar for a trial, which the caller starts or removes in the same step. */
-    Trial install(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, String who)
+    Trial install(Path jar, JarIntake.CheckedJar taken, Terms terms, TrialRules rules, Requester requester)
             throws RefusedChangeException, IOException {
         Path copy = taken.copy().resolveSibling(taken.copy().getFileName() + ".trial");
         boolean isDone = false;
         try {
             checkName(taken.manifest().symbolicName());
             PluginBundle plugin = PluginBundle.ofJar(taken.manifest(), jar, 0, time.milliseconds());
-            plugin.requestedBy(who);
+            plugin.requestedBy(requester);
             Utils.delete(copy.toFile());
             PluginFolder.copy(taken.copy(), copy);
             parts.installer().install(plugin, parts.shipped().inPlaceOf(jar, taken));
             isDone = true;
-            Trial trial = new Trial(plugin, copy, terms, rules, who);
+            Trial trial = new Trial(plugin, copy, terms, rules, requester);
             byName.put(plugin.name(), trial);
             plugin.become(State.WAITING, "its readiness is checked before it serves its share", time.milliseconds());
             return trial;
@@ -242,7 +243,7 @@ public final class Trials {
             PluginBundle previous = previous(trial);
             deployment.writer().keep(trial.plugin(), trial.copy());
             end(trial);
-            report.kept(trial, previous, "", "node");
+            report.kept(trial, previous, Requester.NODE);
         } catch (RefusedChangeException why) {
             trial.leaveOpen();
             report.notKept(trial, why.line());
@@ -253,7 +254,7 @@ public final class Trials {
     }
 
     /** Ends a trial and keeps the plugin, at the operator's request. */
-    public void keep(String name, String who, CompletableFuture<Outcome> outcome) {
+    public void keep(String name, Requester requester, CompletableFuture<Outcome> outcome) {
         Trial trial = find(name);
         if (trial == null || trial.judge() == null) {
             outcome.complete(new Outcome(
@@ -267,7 +268,7 @@ public final class Trials {
             return;
         }
         try {
-            outcome.complete(keepNow(trial, who));
+            outcome.complete(keepNow(trial, requester));
         } catch (RefusedChangeException why) {
             outcome.complete(new Outcome(false, "not kept, the trial continues: " + why.line()));
         } catch (IOException fault) {
@@ -275,31 +276,31 @@ public final class Trials {
         }
     }
 
-    Outcome keepNow(Trial trial, String who) throws RefusedChangeException, IOException {
+    Outcome keepNow(Trial trial, Requester requester) throws RefusedChangeException, IOException {
         PluginBundle previous = previous(trial);
         count(trial);
         deployment.writer().keep(trial.plugin(), trial.copy());
         end(trial);
-        return report.kept(trial, previous, who, "shell");
+        return report.kept(trial, previous, requester);
     }
 
     /** Keeps a copy of the serving version that was on trial with new values. No file changes. */
     void keepCopy(Trial trial) throws RefusedChangeException {
         deployment.writer().keepCopy(trial.plugin());
         end(trial);
-        report.kept(trial, deployment.serving(trial.plugin().name()), trial.who(), "shell");
+        report.kept(trial, deployment.serving(trial.plugin().name()), trial.requester());
     }
 
     /** Ends a trial and removes the plugin. Returns false if it is not on trial. */
-    public boolean remove(String name, String who, CompletableFuture<Outcome> outcome) {
+    public boolean remove(String name, Requester requester, CompletableFuture<Outcome> outcome) {
         Trial trial = find(name);
         if (trial == null) {
             return false;
         }
-        trial.fault("the plugin was removed by " + who);
+        trial.fault("the plugin was removed by " + requester.who());
         count(trial);
         withdraw(trial);
-        outcome.complete(report.removed(trial, previous(trial), who));
+        outcome.complete(report.removed(trial, previous(trial), requester));
         return true;
     }
 

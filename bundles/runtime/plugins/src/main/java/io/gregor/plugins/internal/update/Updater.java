@@ -4,6 +4,7 @@ import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.resident.plugins.PluginsState.Releases;
 import io.gregor.plugins.internal.deploy.DeployerQueue;
@@ -271,8 +272,7 @@ public final class Updater implements Updates {
                 .parts()
                 .report()
                 .note(
-                        order.who(),
-                        "shell",
+                        Requester.inShell(order.who()),
                         Map.of(SUBJECT, before.version().toString()),
                         Map.of(SUBJECT, after.version().toString()),
                         state,

@@ -3,6 +3,7 @@ package io.gregor.plugins.internal.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.switching.Imports;
 import io.gregor.shared.properties.DeployFolder;
 import java.io.IOException;
@@ -244,7 +245,7 @@ class LibrariesTest {
 
     private String remove(String name) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-        node.deployment.remove(name, "me", false, outcome);
+        node.deployment.remove(name, Requester.inShell("me"), false, outcome);
         node.settle();
         return outcome.getNow(null).text();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.change.Journal;
+import io.gregor.internal.plugin.Requester;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,7 +19,7 @@ class ListingLagTest {
         DeployReport report = new DeployReport(new AtomicReference<>(), lag);
         lag.awaitEnd();
 
-        report.note("", "deploy", Map.of(), Map.of(), Journal.State.REFUSED, "refused", Map.of());
+        report.note(Requester.DEPLOY, Map.of(), Map.of(), Journal.State.REFUSED, "refused", Map.of());
         Thread reader = new Thread(lag::awaitEnd);
         reader.start();
         await().untilAsserted(() -> assertThat(reader.getState()).isEqualTo(Thread.State.TIMED_WAITING));

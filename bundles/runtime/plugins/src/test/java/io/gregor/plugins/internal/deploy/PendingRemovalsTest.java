@@ -2,6 +2,7 @@ package io.gregor.plugins.internal.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gregor.internal.plugin.Requester;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +31,7 @@ class PendingRemovalsTest {
     private static byte[] dropAndRemove(FelixHome node, int version) throws Exception {
         node.drop("a.jar", "a", version);
         byte[] content = Files.readAllBytes(node.home.resolve("deploy/a.jar"));
-        node.deployment.remove("a", "ann", false, new CompletableFuture<>());
+        node.deployment.remove("a", Requester.inShell("ann"), false, new CompletableFuture<>());
         node.settle();
         return content;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gregor.internal.plugin.Plugins;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.plugins.internal.switching.PluginBundle;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -138,7 +139,7 @@ class ServingOrderTest {
 
     private Plugins.Outcome remove() {
         CompletableFuture<Plugins.Outcome> outcome = new CompletableFuture<>();
-        node.deployment.remove("b", "ann", false, outcome);
+        node.deployment.remove("b", Requester.inShell("ann"), false, outcome);
         node.settle();
         return outcome.getNow(null);
     }

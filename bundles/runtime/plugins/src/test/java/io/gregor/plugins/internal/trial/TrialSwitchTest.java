@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gregor.internal.plugin.Plugins.Outcome;
 import io.gregor.internal.plugin.Plugins.Terms;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.plugin.ServingState;
 import io.gregor.plugins.internal.FakeFramework;
 import io.gregor.plugins.internal.FakeFramework.Stub;
@@ -95,7 +96,7 @@ class TrialSwitchTest {
         begin(TrialRules.OF_ROLLOUT);
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
 
-        trials.keep(FakeFramework.NAME, "jane", outcome);
+        trials.keep(FakeFramework.NAME, Requester.inShell("jane"), outcome);
 
         assertThat(outcome)
                 .isCompletedWithValueMatching(refusal -> refusal.text().startsWith("a rollout decides"));
@@ -104,7 +105,8 @@ class TrialSwitchTest {
 
     private Trial begin(TrialRules rules) throws Exception {
         Path jar = node.jar(plugin);
-        return trials.start(trials.install(jar, node.parts.intake().take(jar).orElseThrow(), TERMS, rules, "jane"));
+        return trials.start(trials.install(
+                jar, node.parts.intake().take(jar).orElseThrow(), TERMS, rules, Requester.inShell("jane")));
     }
 
     private void assertRefused(Trial trial, String reason) {

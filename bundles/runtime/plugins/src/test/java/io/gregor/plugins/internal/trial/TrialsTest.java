@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.internal.handover.Handover;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Figure;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.resident.plugins.PluginsState;
 import io.gregor.plugins.internal.deploy.DeployerParts;
 import io.gregor.plugins.internal.deploy.Deployment;
@@ -100,7 +101,7 @@ class TrialsTest {
                 taken,
                 new Plugins.Terms(100, Duration.ZERO, 1, 2),
                 TrialRules.OF_ROLLOUT,
-                "operator"));
+                Requester.inShell("operator")));
     }
 
     private Trials trials() {

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Waits for a change, prints its progress, and describes its outcome. Owned by the thread that runs the command. */
 public final class ChangeProgress {
     private final ProgressWaiter waiter;
+    private final String place;
 
     /**
      * Creates a progress display for one command.
@@ -28,7 +29,17 @@ public final class ChangeProgress {
      * @param step how often to poll the progress
      */
     public ChangeProgress(PrintStream console, Supplier<String> progress, Duration step) {
-        this.waiter = new ProgressWaiter(console, progress, step);
+        this(new ProgressWaiter(console, progress, step), "");
+    }
+
+    private ChangeProgress(ProgressWaiter waiter, String place) {
+        this.waiter = waiter;
+        this.place = place;
+    }
+
+    /** The same for a change of all nodes, whose follow-up work only this node reports. */
+    public ChangeProgress ofCluster() {
+        return new ChangeProgress(waiter, " (on this node)");
     }
 
     /**
@@ -58,7 +69,8 @@ public final class ChangeProgress {
         // A part may report a loss for the journal's sake too, where the Admin API has no other place for it.
         String report = outcome.losses().stream().map(WarningText::line).anyMatch(followUp::equals) ? "" : followUp;
         return warned(
-                result(changed, outcome.number(), false, report.isEmpty() ? done : done + "\n" + report), outcome);
+                result(changed, outcome.number(), false, report.isEmpty() ? done : done + "\n" + report + place),
+                outcome);
     }
 
     /** Adds the warnings of a change to a command's output. */

@@ -352,7 +352,8 @@ public final class ChangeSubmitter {
     }
 
     private ChangeProgress changeProgress(Invocation call) {
-        return new ChangeProgress(call.console(), this::draining, PROGRESS);
+        ChangeProgress progress = new ChangeProgress(call.console(), this::draining, PROGRESS);
+        return call.has("--cluster") ? progress.ofCluster() : progress;
     }
 
     private String draining() {

@@ -126,7 +126,9 @@ public record ChangeWords(JournalEntry entry) {
         String listener = "listener " + ListenerLayoutKeys.listener(key);
         String after = entry.after().get(key);
         if (after == null) {
-            return Optional.of("unset the stored address of " + listener);
+            // The file may still have the listener. Only a listener that is gone has drained.
+            return Optional.of(
+                    (entry.result().contains("drained=") ? "removed " : "unset the stored address of ") + listener);
         }
         return Optional.of(
                 after.equals(ListenerLayoutKeys.REMOVED) ? "removed " + listener : "set " + listener + " to " + after);

@@ -7,6 +7,7 @@ import io.gregor.internal.plugin.Hangs;
 import io.gregor.internal.plugin.ManualBundles;
 import io.gregor.internal.plugin.Plugins;
 import io.gregor.internal.plugin.Plugins.Outcome;
+import io.gregor.internal.plugin.Requester;
 import io.gregor.internal.plugin.Updates;
 import io.gregor.internal.rollout.ClusterPlugins;
 import io.gregor.internal.rollout.RolloutKind;
@@ -77,7 +78,7 @@ public final class PluginCommands implements CommandSet {
             example = "plugin:enable contracts --cluster",
             details = "See docs/operate/plugins.md#enable-a-shipped-plugin.",
             console = Need.OWNER,
-            httpOptions = {"--cluster", "--dry-run"},
+            httpOptions = {"--cluster", "--skip", "--dry-run"},
             auditedWords = CommandSpec.ALL_WORDS)
     public Details enable(Invocation call) {
         ShippedPlugin plugin = shipped(call);
@@ -107,7 +108,7 @@ public final class PluginCommands implements CommandSet {
             example = "plugin:disable contracts --cluster",
             details = "The node refuses this while the plugin objects. If a topic needs the plugin, that is a loss.",
             console = Need.OWNER,
-            httpOptions = {"--cluster", "--dry-run"},
+            httpOptions = {"--cluster", "--skip", "--force", "--dry-run"},
             auditedWords = CommandSpec.ALL_WORDS)
     public Details disable(Invocation call) {
         ShippedPlugin plugin = shipped(call);
@@ -228,7 +229,7 @@ public final class PluginCommands implements CommandSet {
             example = "plugin:remove com.example.masking",
             details = "`--controllers` and `--skip` need `--cluster`. See docs/operate/rollout.md.",
             console = Need.OWNER,
-            httpOptions = "--dry-run",
+            httpOptions = {"--cluster", "--skip", "--force", "--dry-run"},
             auditedWords = CommandSpec.ALL_WORDS)
     public Details remove(Invocation call) {
         String name = call.word(0);
@@ -332,8 +333,8 @@ public final class PluginCommands implements CommandSet {
         return new PluginText(present().list(), filters, Hangs.all());
     }
 
-    private static String caller(Invocation call) {
-        return call.caller().user();
+    private static Requester caller(Invocation call) {
+        return new Requester(call.caller().user(), call.caller().source());
     }
 
     Plugins present() {

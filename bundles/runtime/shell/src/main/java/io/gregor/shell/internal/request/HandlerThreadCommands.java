@@ -39,7 +39,7 @@ public final class HandlerThreadCommands implements CommandSet {
             },
             example = "handlers:threads 16",
             console = Need.ALTER_CONFIGS,
-            httpOptions = {"--dry-run", "--cluster", "--skip"},
+            httpOptions = {"--dry-run", "--cluster", "--skip", "--stepwise"},
             auditedWords = CommandSpec.ALL_WORDS)
     @JsonNames(ChangeSubmitter.JSON + " warnings")
     public Details threads(Invocation call) {

@@ -50,7 +50,7 @@ public final class ProcessorCountCommands implements CommandSet {
             },
             example = "processors:set 6 EXTERNAL",
             console = Need.ALTER_CONFIGS,
-            httpOptions = {"--dry-run", "--cluster", "--skip"},
+            httpOptions = {"--dry-run", "--cluster", "--skip", "--stepwise"},
             auditedWords = CommandSpec.ALL_WORDS)
     @JsonNames(ChangeSubmitter.JSON + " warnings")
     public Details set(Invocation call) {
