@@ -2,7 +2,7 @@
 
 import {change, may} from './api.js';
 import {h, render} from './dom.js';
-import {firstValues, inputs, valuesOf} from './fields.js';
+import {firstValues, inputs, valuesOf, withFieldNames} from './fields.js';
 import {commandLine} from './format.js';
 import {differences, warningBoxes} from './parts.js';
 
@@ -57,7 +57,7 @@ function open({title, about, fields: own = [], words, changes, dryRun = true, da
       h('div.fields', inputs(fields, typed)),
       changes && differences(changes(values)),
       h('pre.shell', 'gregor shell ' + commandLine(wordsOf(words, values))),
-      h('div.outcome', {role: 'status'}, report(outcome, draw), outcome.notes?.map(note => h('p.note', note))),
+      h('div.outcome', {role: 'status'}, report(outcome, draw, fields), outcome.notes?.map(note => h('p.note', note))),
       h('div.tools',
         dryRun && h('button', {value: 'dry', disabled: isOver}, 'Dry run'),
         h('button.primary', {class: danger && 'danger', disabled: isOver || isFresh || values.confirmed !== confirm},
@@ -108,10 +108,10 @@ async function requireUnchanged(fields, load) {
 
 const warningsOf = result => warningBoxes(result.warnings ?? []);
 
-function report({running, isUnknown, error, result, confirmation}, draw) {
+function report({running, isUnknown, error, result, confirmation}, draw, fields) {
   if (running) return h('p.note', 'Running… It goes on if you close this.');
   if (isUnknown) return h('p.problem.warn', 'The outcome is unknown, because the response did not arrive. Check whether it was done before you try again.');
-  if (error) return h('p.problem', error);
+  if (error) return h('p.problem', withFieldNames(error, fields));
   if (confirmation) return [warningsOf(result), h('p', h('b', 'Nothing was changed yet. If you accept these losses, press Apply anyway.'))];
   if (result && draw) return draw(result);
   return result && [

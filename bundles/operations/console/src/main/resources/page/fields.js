@@ -3,7 +3,7 @@
 // A field has a `name` and a `label`, and optionally a first `value`, an `example` in the empty input, a `help` below it,
 // `choices`, and `when`, which tells from all values whether it is shown. It may be `optional`. With `isList` its value is an
 // array, and with `isText` it has several lines and is not trimmed. `problem` returns why a text must not be sent.
-// `hints` returns an example and a help that depend on all values.
+// `hints` returns an example and a help that depend on all values. `option` is the option that it stands for, if its name is another.
 
 import {h} from './dom.js';
 
@@ -33,6 +33,16 @@ export const forced = values => (values.force === 'yes' ? ['--force'] : []);
 /** The field for --skip, and its words. */
 export const skip = help => ({name: 'skip', label: 'Skip', example: 'the ids of brokers that are down', optional: true, help});
 export const skipped = values => option('--skip', values.skip?.split(/[\s,]+/));
+
+/** The field for --stepwise, and its words. */
+export const stepwise = {name: 'stepwise', label: 'In steps', choices: ['no', 'yes'], help: 'Goes below half or above double, by one change for each step.'};
+export const inSteps = values => (values.stepwise === 'yes' ? ['--stepwise'] : []);
+
+/** A refusal names its way out as an option of the shell. The user of a form needs the field that stands for that option. */
+export const withFieldNames = (refusal, fields) => refusal.replace(/(?<= |\()(?:in gregor shell, )?(add )?--([a-z-]+)(?: NODE)?(?![\w=-])/g, (text, add, name) => {
+  const field = fields.find(one => (one.option ?? one.name) === name);
+  return field ? `${add ? 'use ' : ''}the field “${field.label}”` : text;
+});
 
 /** Draws the fields, which write into `typed`. */
 export const inputs = (fields, typed) => fields.filter(field => isShown(field, typed)).map(field => ({...field, ...field.hints?.(typed)})).map(field =>

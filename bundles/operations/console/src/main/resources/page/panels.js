@@ -1,6 +1,6 @@
 // The panels of plugins. Each is the JSON of a command, so nothing of a plugin but text and numbers reaches the page.
 
-import {refresh, read} from './api.js';
+import {refresh, read, wordsFor} from './api.js';
 import {commandButton} from './command.js';
 import {addPoint, curves} from './curves.js';
 import {h} from './dom.js';
@@ -121,11 +121,13 @@ function wordsOf({name, choices}, value) {
 function button({command, help, arguments: declared}, topic) {
   const all = declared.map(fieldOf).map(field => (field.name === 'TOPIC' && !field.isList ? {...field, value: topic} : field));
   const fields = all.filter(field => field.name !== '--dry-run');
+  const {options = [], others = []} = Object.groupBy(fields, field => (field.name.startsWith('--') ? 'options' : 'others'));
+  const given = (some, values) => some.flatMap(field => wordsOf(field, values[field.name]));
   return commandButton(titleOf(command.split(':')[1]), {
     title: command,
     about: help,
     fields,
-    words: values => [command, ...fields.flatMap(field => wordsOf(field, values[field.name]))],
+    words: values => wordsFor(command, given(others, values), ...given(options, values)),
     dryRun: fields.length < all.length,
     draw: outcome,
   });

@@ -22,6 +22,7 @@ test('a client with markup in its id has a page that draws and names its filter,
   const track = page.getByRole('figure', {name: 'Produce'}).locator('.step', {hasText: 'FaultFilter'}).locator('.track');
   assert.ok((await track.locator('span').boundingBox()).width > (await track.boundingBox()).width / 2);
   await sees(row(panel('Who was watched'), SCRIPT), 'User:ANONYMOUS');
+  await sees(panel('Its requests'), 'leave out the time for which a quota throttles');
   await look('client');
 
   await goTo('Requests');

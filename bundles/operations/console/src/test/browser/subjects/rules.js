@@ -36,7 +36,6 @@ test('a dead letter shows with its reason, and is replayed after the rules are e
   assert.equal(await row(panel('Who breaks contracts'), SCRIPT).count(), 0, 'the offender of another topic');
   await look('topic-rules');
   await press(panel('Dead letters'), 'Replay');
-  await field('Force').selectOption('yes');
   await apply('no letters of');
 
   await press(panel('Contract'), 'Change');
@@ -48,6 +47,26 @@ test('a dead letter shows with its reason, and is replayed after the rules are e
   await press(panel('Dead letters'), 'Replay');
   await apply('were replayed');
   assert.match(await node.shell('topic:read payments'), /2000/);
+});
+
+test('a record that is not stored says where it is and why, and its letter outlasts the mode', async () => {
+  await node.shell('topic:create ledger --set cleanup.policy=compact');
+  await node.shell("contract:set ledger --rule 'value.amount > 0' --mode dead-letter");
+  await visit('#topics/ledger');
+  await press(page, 'Write a record');
+  await field('Value').fill('{"amount":-1}');
+  await field('Key').fill('ada');
+  await press(dialog(), 'Apply');
+  await sees(dialog().locator('.warn'), /is not stored: it is a dead letter in topic=ledger.dead-letters: .*value.amount > 0/);
+  await look('not-stored');
+  await press(dialog(), 'Close');
+
+  await node.shell('contract:set ledger --mode reject --yes');
+  await visit('#topics/ledger/rules');
+  await sees(panel('Dead letters'), 'A letter stays in this list');
+  await press(panel('Dead letters'), 'Replay');
+  await apply('use the field “Force” to replay anyway');
+  await visit('#topics/payments/rules');
 });
 
 test('the keys get a schema and lose it again, and that of the values stays', async () => {

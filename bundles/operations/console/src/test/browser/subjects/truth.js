@@ -1,8 +1,10 @@
 // The page says only what is true: of an outcome, of what is cut off or filtered, and of a node that is frozen.
 
 import assert from 'node:assert/strict';
+import {spawn} from 'node:child_process';
 import {test} from 'node:test';
-import {apply, bobAt, dialog, faults, field, goTo, kcat, look, node, page, panel, press, row, sees, visit} from '../tab.js';
+import {PORTS} from '../node.js';
+import {apply, bobAt, dialog, faults, field, goTo, kcat, look, newTab, node, page, panel, press, row, sees, visit} from '../tab.js';
 
 test('names and values that begin with a dash stay values', async () => {
   await visit('#topics');
@@ -64,6 +66,82 @@ test('a user begins on a page that he may see, and a new right applies without a
   await sees(panel('Listeners', tab), 'PLAINTEXT');
   await tab.close();
   await node.shell('acl:remove User:bob DESCRIBE cluster --yes');
+});
+
+test('a group that has never committed has no lag', async context => {
+  const settings = ['enable.auto.commit=false', 'enable.auto.offset.store=false'].flatMap(one => ['-X', one]);
+  const member = spawn('kcat', ['-b', `127.0.0.1:${PORTS.plaintext}`, '-G', 'fresh', ...settings, 'orders'], {stdio: 'ignore'});
+  context.after(() => member.kill('SIGKILL'));
+  await visit('#groups/fresh');
+  await sees(panel('Lag').locator('[data-title=Lag]'), /^–$/);
+  assert.equal(await panel('Lag').locator('.legend').count(), 0);
+});
+
+test('a form begins with what it changes, and a refusal names the field that is its way out', async () => {
+  await node.shell('processors:set 4 PLAINTEXT');
+  await visit('#listeners');
+  await sees(page.getByRole('button', {name: 'Network threads'}).and(page.getByTitle('processors:set 2')), 'Network');
+  await press(page, 'Network threads');
+  await sees(dialog(), 'From 1 to 4 in one change.');
+  await field('Threads').fill('5');
+  await press(dialog(), 'Dry run');
+  await sees(dialog(), '(the field “In steps” takes them)');
+  await look('way-out');
+  await field('In steps').selectOption('yes');
+  await apply(/change \d+ applied/);
+});
+
+test('the removal of a listener is called that, and counts say whose they are', async () => {
+  await node.shell(`listener:add BRIEF {host}:${PORTS.added} --advertised localhost:${PORTS.added} --protocol PLAINTEXT --cluster`);
+  await visit('#topics');
+  await visit('#listeners');
+  await sees(row(panel('Listeners'), 'BRIEF'), `advertised as localhost:${PORTS.added}`);
+  await press(row(panel('Listeners'), 'BRIEF'), 'Remove');
+  await apply('unanswered=0 (on this node)');
+
+  await visit('#changes');
+  await sees(panel('What changed'), 'removed listener BRIEF');
+  await page.getByLabel('Filter').fill('node.listener.external');
+  assert.deepEqual(await row(panel('What changed'), 'removed listener EXTERNAL').locator('dt').filter({hasText: /^listeners$/}).count(), 0);
+  await sees(panel('What changed'), 'removed listener EXTERNAL');
+
+  await visit('#connections');
+  await sees(panel('Who is connected'), 'only the connections of node 1');
+  assert.equal(await page.locator('.share').getByText('1', {exact: true}).and(page.locator('span')).count(), 0, 'the node among the client ids');
+});
+
+test('a plugin is removed where it was enabled, and the journal names the console', async () => {
+  const enable = async scope => {
+    await press(row(panel('In the box'), 'faults'), 'Enable');
+    await field('On').selectOption(scope);
+    await press(dialog(), 'Apply');
+    await sees(dialog(), /rolled out: |is enabled/);
+    assert.doesNotMatch(await dialog().innerText(), /\\n/);
+    await press(dialog(), 'Close');
+  };
+  const remove = () => row(panel('Plugins'), 'io.gregor.faults').getByRole('button', {name: 'Remove'});
+  await visit('#plugins');
+  await enable('this node');
+  await remove().click();
+  await apply('removed');
+  assert.match(await node.shell('change:list --top 1 -o json'), /"source":"console".*removed plugin io.gregor.faults/);
+
+  await enable('all brokers');
+  await remove().and(page.getByTitle('--cluster')).click();
+  await apply('rolled out');
+  await row(panel('In the box'), 'faults').getByRole('button', {name: 'Enable'}).waitFor();
+  assert.doesNotMatch(await node.shell('plugin:list --cluster'), /changed/);
+});
+
+test('while no listener takes passwords, the login says so', async () => {
+  await node.shell('listener:remove SASL --yes');
+  const tab = await newTab();
+  await visit('', tab);
+  await sees(tab, 'You cannot log in with a password here.');
+  assert.equal(await tab.getByLabel('Password').count(), 0);
+  await look('no-passwords', tab);
+  await tab.close();
+  await node.shell('change:undo');
 });
 
 test('a frozen node has no verdict', async () => {

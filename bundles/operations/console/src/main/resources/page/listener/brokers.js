@@ -34,6 +34,10 @@ export class Brokers {
     return this.#rows.filter(row => row.state === 'unknown');
   }
 
+  advertisedHere(listener) {
+    return this.#rows.find(row => row.listener === listener && row.node === session.nodeId)?.advertised;
+  }
+
   isOfCluster(listener) {
     return this.#rows.some(row => row.listener === listener && row.source === 'cluster');
   }

@@ -2,9 +2,10 @@
 //
 // No field begins with an address. The page knows only what each broker has made of {host} and {node}, which is wrong for the others.
 
-import {session} from '../api.js';
+import {threadFields} from '../actions.js';
+import {session, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
-import {option, skip, skipped} from '../fields.js';
+import {inSteps, option, skip, skipped} from '../fields.js';
 import {named} from './brokers.js';
 
 const ALL = 'all brokers';
@@ -23,34 +24,35 @@ export function addListener(brokers) {
     disabled: brokers.arePending,
     fields: [
       {name: 'listener', label: 'Name', example: 'EXTERNAL'},
-      {name: 'scope', label: 'For', choices: [ALL, HERE], value: brokers.areSeveral ? ALL : HERE, when: () => brokers.canBeAsked},
+      {name: 'scope', label: 'For', option: 'cluster', choices: [ALL, HERE], value: brokers.areSeveral ? ALL : HERE, when: () => brokers.canBeAsked},
       {name: 'address', label: 'Address', hints: typed => (isForAll(typed) ? {example: '{host}:9094', help: PLACEHOLDERS} : {example: '127.0.0.1:9094'})},
       {name: 'protocol', label: 'Protocol', choices: ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL']},
       {name: 'advertised', label: 'Advertised', example: 'if clients use another address', optional: true},
       {name: 'settings', label: 'Settings', example: 'max.connections=1000', optional: true, isList: true},
       {...skipOf(brokers), when: isForAll},
     ],
-    words: values => ['listener:add', values.listener, values.address, '--protocol', values.protocol,
-      ...option('--advertised', values.advertised), ...option('--set', values.settings), ...(isForAll(values) ? onAll(values) : [])],
+    words: values => wordsFor('listener:add', [values.listener, values.address], '--protocol', values.protocol,
+      ...option('--advertised', values.advertised), ...option('--set', values.settings), ...(isForAll(values) ? onAll(values) : [])),
   });
 }
 
 /** The buttons of one listener. Unless `isForAll` is given, they act on all brokers only if the listener belongs to the cluster. */
 export function formsOf(brokers, listener, isForAll = brokers.isOfCluster(listener)) {
-  const button = (label, {title, fields = [], words, ...form}) => commandButton(label, {
+  const button = (label, {title, command, fields = [], pairs = () => [], ...form}) => commandButton(label, {
     ...form,
     title: `${title} on ${isForAll ? ALL : `node ${session.nodeId}`}`,
     disabled: brokers.arePending,
     fields: isForAll ? [...fields, skipOf(brokers)] : fields,
-    words: values => [...words(values), ...(isForAll ? onAll(values) : [])],
+    words: values => wordsFor(command, [listener, ...pairs(values)], ...inSteps(values), ...(isForAll ? onAll(values) : [])),
   });
   const hasOnlySettings = isForAll && !brokers.isOfCluster(listener);
   return {
     resize: threads => button('Resize', {
       title: `Set the network threads of ${listener}`,
-      about: 'At most half or twice as many as now. A broker that has a number of its own for this listener keeps it.',
-      fields: [{name: 'n', label: 'Threads', value: threads}],
-      words: ({n}) => ['listener:set', listener, `num.network.threads=${n}`],
+      about: 'A broker that has a number of its own for this listener keeps it.',
+      fields: threadFields(threads),
+      command: 'listener:set',
+      pairs: ({n}) => [`num.network.threads=${n}`],
     }),
     change: () => button('Change', {
       title: `Change the listener ${listener}`,
@@ -59,17 +61,18 @@ export function formsOf(brokers, listener, isForAll = brokers.isOfCluster(listen
         {name: 'key', label: 'Key', example: `${hasOnlySettings ? '' : 'port, address, protocol, '}max.connections, …`},
         {name: 'value', label: 'Value', hints: ({key}) => isForAll && /^(address|advertised|host|port|.*\.location)$/.test(key.trim()) && {help: PLACEHOLDERS}},
       ],
-      words: ({key, value}) => ['listener:set', listener, `${key}=${value}`],
+      command: 'listener:set',
+      pairs: ({key, value}) => [`${key}=${value}`],
     }),
     reload: label => button(label, {
       title: `Reread the stores of ${listener}`,
-      words: () => ['certificate:reload', listener],
+      command: 'certificate:reload',
       dryRun: false,
     }),
     remove: () => button('Remove', {
       title: `Remove the listener ${listener}`,
       about: 'Each of its connections is closed after its last response. The dry run names the clients that still use it.',
-      words: () => ['listener:remove', listener],
+      command: 'listener:remove',
       danger: true,
     }),
   };

@@ -57,7 +57,7 @@ const isUncovered = row => ['no', 'excluded', 'lost', 'denied'].includes(row.cov
 // A denial may come from a host that an ACL excludes, so its button allows only the host that the row names.
 const allowUse = row => isUncovered(row) && row.covered !== 'excluded' && !row.name.endsWith('*') && !row.host.includes(' ') && commandButton('Allow', {
   title: `Allow a use of ${row.principal}`,
-  words: ['acl:add', row.principal, row.operation, resourceOf(row), ...(row.covered === 'denied' ? ['--host', row.host] : [])],
+  words: wordsFor('acl:add', [row.principal, row.operation, resourceOf(row)], ...(row.covered === 'denied' ? ['--host', row.host] : [])),
 });
 
 const addUser = () => commandButton('Add a user', {

@@ -9,7 +9,8 @@ import {changesOf, stateOf} from '../journal.js';
 import {badge, differences, filtered, panel, table} from '../parts.js';
 
 const PAGE_ROWS = 20;
-const SCOPE = {name: 'scope', label: 'For', choices: ['this node', 'all nodes']};
+const LISTS = ['listeners', 'advertised.listeners', 'listener.security.protocol.map'];
+const SCOPE = {name: 'scope', label: 'For', option: 'cluster', choices: ['this node', 'all nodes']};
 const KEY = {name: 'key', label: 'Key', example: 'max.connections.per.ip'};
 
 const scoped = (command, value, scope) => wordsFor(command, [value], ...(scope === 'all nodes' ? ['--cluster'] : []));
@@ -32,6 +33,9 @@ const undo = row => commandButton('Undo', {
 });
 
 const hasValue = ({before, after}) => [before, after].some(value => value !== null && value !== '[hidden]');
+
+/** A node stores each listener under a key of its own, and copies it into Kafka's lists. A list that is unset has not lost its other listeners. */
+const withoutCopies = all => (all.some(one => one.key.startsWith('node.listener.')) ? all.filter(one => !LISTS.includes(one.key)) : all);
 
 const textOf = change => change.steps.flatMap(row => [row.id, row.who, row.what, row.source, row.result, ...row.changes.flatMap(Object.values)]).join(' ');
 
@@ -59,7 +63,7 @@ export default function changes(view) {
       {title: 'Change', field: 'id', cell: row => badge(row.id, 'change')},
       {title: 'When', field: 'timeMs', cell: row => time(row.timeMs)},
       {title: 'Who', field: 'who', cell: row => [row.who || 'the node', h('div.note', `${row.source} · ${row.scope}`)]},
-      {title: 'What', wrap: true, cell: row => [h('div', h('b', row.what)), differences(row.changes.filter(hasValue))]},
+      {title: 'What', wrap: true, cell: row => [h('div', h('b', row.what)), differences(withoutCopies(row.changes).filter(hasValue))]},
       {title: 'Result', field: 'result', wrap: true, cell: result},
       {title: '', cell: row => row.undoable && undo(row)},
     ],

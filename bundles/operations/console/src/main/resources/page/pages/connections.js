@@ -13,6 +13,9 @@ const LARGEST_GROUPS = 4;
 /** An id is the local address, the remote address, a processor and a number. */
 const remoteOf = id => id.match(/:\d+-(.*:\d+)-/)?.[1] ?? id;
 
+/** A node calls the controllers with its id as the client id. Nobody can watch such a client. */
+const isOfNode = row => row.role === 'controller' && /^\d+$/.test(row.clientId);
+
 const kill = row => commandButton('Kill', {
   title: `Close the connection of ${row.remote}`,
   about: 'Its request in flight gets no response. Most clients connect again at once.',
@@ -31,16 +34,15 @@ export default function connections(view) {
     descending: true,
     columns: [
       {title: 'Client', field: 'client', wrap: true},
-      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [clientLink(row.clientId), h('div.note', row.remote)]},
+      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [isOfNode(row) ? `node ${row.clientId}` : clientLink(row.clientId), h('div.note', row.remote)]},
       {title: 'Principal', field: 'principal', wrap: true},
       {title: 'Listener', field: 'listener'},
       {title: 'Thread', field: 'processor', number: id => `#${id}`},
-      {title: 'Last API', field: 'lastApi'},
+      {title: 'Last API', field: 'lastApi', wrap: true, cell: row => [row.lastApi ?? '–', row.throttledBy && h('div', badge(`throttled by ${row.throttledBy}`, 'warn'))]},
       {title: 'In', field: 'bytesIn', number: bytes},
       {title: 'Out', field: 'bytesOut', number: bytes},
       {title: 'Age', field: 'ageMs', number: duration},
       {title: 'Idle', field: 'idleMs', number: duration},
-      {title: 'Throttled by', field: 'throttledBy', cell: row => (row.throttledBy ? badge(row.throttledBy, 'warn') : '–')},
       {title: '', cell: kill},
     ],
   });
@@ -58,7 +60,7 @@ export default function connections(view) {
     const all = (source.result ?? []).map(row => ({...row, remote: remoteOf(row.connection)}));
     const rows = all.filter(fits);
     return [
-      h('div.cards', source.result && Object.entries(GROUPS).map(([title, field]) => largest(title, field, rows, pick))),
+      h('div.cards', source.result && Object.entries(GROUPS).map(([title, field]) => largest(title, field, rows.filter(row => !isOfNode(row)), pick))),
       drawPanels(),
       panel('Who is connected', {...source, notes: [`These are only the connections of node ${session.nodeId}.`, ...source.notes ?? []]}, () => drawTable(rows),
         h('span.note', {id: 'connection-count'}, source.result && [filter && `${count(rows.length)} of `, plural(all.length, 'connection')]),

@@ -33,6 +33,10 @@ export default function listeners(view) {
     const forms = formsOf(brokers, row.listener);
     return h('div.tools', networkThreads('Resize', row.processors, row.listener), forms.change(), forms.remove());
   };
+  const advertised = row => {
+    const address = brokers.advertisedHere(row.listener);
+    return address && address !== row.address && h('div.note', `advertised as ${address}`);
+  };
   const drawGrid = grid(view, brokers);
   const drawLanes = lanes();
   const drawCurves = curves(view, [CURVES.connections, CURVES.requests]);
@@ -41,7 +45,7 @@ export default function listeners(view) {
     none: 'No listener is bound yet.',
     columns: [
       {title: 'Listener', field: 'listener', cell: row => [h('b', row.listener), h('div.note', row.role, brokers.isOfCluster(row.listener) && ' · from the cluster')]},
-      {title: 'Address', field: 'address', cell: row => [row.address, h('div.note', security(row))]},
+      {title: 'Address', field: 'address', cell: row => [row.address, advertised(row), h('div.note', security(row))]},
       {title: 'State', field: 'state', cell: row => badge(row.state)},
       {title: 'Connections', field: 'connections', number: count},
       {title: 'Threads', field: 'processors', number: count},

@@ -1,13 +1,16 @@
 // An index, and one of: the plugins, their filters, or the panels of one plugin.
 
-import {session} from '../api.js';
+import {session, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
 import {h} from '../dom.js';
+import {force, forced, option, skip, skipped} from '../fields.js';
 import {bytes, count, duration, filterName, ms, time} from '../format.js';
 import {inOrder, isOfClients, pluginPanels, scopeOf} from '../panels.js';
 import {badge, bar, empty, figures, panel, table, tabs} from '../parts.js';
 
 const ORDER = ['live', 'trial', 'waiting', 'leaving', 'behind', 'broken'];
+const ALL = 'all brokers';
+const HERE = 'this node';
 
 const tryJar = () => commandButton('Try a jar', {
   about: 'It serves a share of the connections. The node takes it out if it does worse than the previous version.',
@@ -19,29 +22,46 @@ const tryJar = () => commandButton('Try a jar', {
     {name: 'time', label: 'Keep after', example: 'such as 10m; else you decide', optional: true},
   ],
   words: ({file, share, errors, latency, time}) =>
-    ['plugin:try', file, '--share', share, '--max-errors', errors, '--max-latency', latency, ...(time ? ['--for', time] : [])],
+    wordsFor('plugin:try', [file], `--share=${share}`, `--max-errors=${errors}`, `--max-latency=${latency}`, ...option('--for', time)),
   dryRun: false,
 });
 
 const keep = ({name}) => commandButton('Keep', {
   title: `Keep ${name}`,
   about: 'It gets all connections, and its jar goes to deploy/.',
-  words: ['plugin:keep', name],
+  words: wordsFor('plugin:keep', [name]),
   dryRun: false,
 });
 
-const remove = (label, name) => commandButton(label, {title: `${label}: ${name}`, words: ['plugin:remove', name], danger: true});
+const scopeFields = value => [
+  {name: 'scope', label: 'On', option: 'cluster', choices: [ALL, HERE], value, when: () => session.roles.includes('broker')},
+  {...skip(), when: ({scope}) => scope === ALL},
+];
+
+const scoped = values => [...(values.scope === ALL ? ['--cluster', ...skipped(values)] : []), ...forced(values)];
+
+const FORCE = force('Even if the plugin objects, or a topic needs it.');
+
+/** A plugin that was rolled out goes from all brokers, or this broker would differ from the others from then on. */
+const remove = (name, isRolledOut) => commandButton('Remove', {
+  title: `Remove: ${name}`,
+  fields: [...scopeFields(isRolledOut ? ALL : HERE), FORCE],
+  words: values => wordsFor('plugin:remove', [name], ...scoped(values)),
+  danger: true,
+});
+
+const endTrial = name => commandButton('End the trial', {title: `End the trial: ${name}`, words: wordsFor('plugin:remove', [name]), danger: true});
 
 const reset = row => row.state.toLowerCase() === 'out' && commandButton('Enable', {
   title: `Enable ${row.filter}`,
-  words: ['filter:reset', row.filter],
+  words: wordsFor('filter:reset', [row.filter]),
   dryRun: false,
 });
 
 const switchButton = (label, {name}) => commandButton(label, {
   title: `${label} ${name}`,
-  fields: [{name: 'scope', label: 'On', choices: ['all brokers', 'this node']}],
-  words: ({scope}) => [`plugin:${label.toLowerCase()}`, name, ...(scope === 'this node' ? [] : ['--cluster'])],
+  fields: [...scopeFields(ALL), ...(label === 'Disable' ? [FORCE] : [])],
+  words: values => wordsFor(`plugin:${label.toLowerCase()}`, [name], ...scoped(values)),
 });
 
 const meanTime = row => ms(row.requests + row.filtered ? row.busyMs / (row.requests + row.filtered) : null);
@@ -56,7 +76,7 @@ const LIVE = [
   {title: 'Faults', field: 'faults', number: count},
   {title: 'Mean time', number: ms, cell: meanTime},
   {title: 'Allocated', field: 'allocatedBytes', number: bytes},
-  {title: '', cell: row => remove('Remove', row.name)},
+  {title: '', cell: row => remove(row.name, row.isRolledOut)},
 ];
 
 const SHIPPED = [
@@ -117,9 +137,7 @@ function filters(view) {
 }
 
 /** Shows where brokers differ, with one row for those that differ alike. A lone node has no such panel while all is well. */
-function differences(view) {
-  if (!session.roles.includes('broker')) return () => false;
-  const source = view.command(['plugin:list', '--cluster'], 5000);
+function differences(view, source) {
   const key = row => JSON.stringify([row.name, row.state, row.serves, row.reason]);
   const drawTable = table(view, {key, none: 'The brokers that have answered serve the same plugins.', columns: DIFFERING});
   // The notes below the table name a silent broker once, and not for each plugin.
@@ -135,7 +153,9 @@ function deployed(view) {
   const source = view.command(['plugin:list'], 3000);
   const shipped = view.command(['plugin:list', '--available'], 30_000);
   const drawShipped = table(view, {key: row => row.name, none: 'This distribution has none.', columns: SHIPPED});
-  const drawDifferences = differences(view);
+  const ofBrokers = session.roles.includes('broker') ? view.command(['plugin:list', '--cluster'], 5000) : {};
+  const isRolledOut = name => ofBrokers.result?.some(row => row.name === name && row.rollout && row.record === row.serves);
+  const drawDifferences = differences(view, ofBrokers);
   const drawLive = table(view, {key: row => row.name, columns: LIVE});
   const draw = rows => {
     if (!rows.length) return empty('No plugin is deployed. Copy a jar or a Java source file into the node’s folder deploy/, and it appears here.');
@@ -143,16 +163,16 @@ function deployed(view) {
       && rows.some(other => other.name === row.name && other.state === 'live');
     const unsettled = new Set(rows.filter(row => !isSettled(row)).map(row => row.name));
     const live = rows.filter(row => row.state === 'live' && !unsettled.has(row.name))
-      .map(row => ({...row, behind: rows.filter(other => other.name === row.name && other.state === 'behind')}));
-    return [[...unsettled].map(name => plugin(name, rows.filter(row => row.name === name))), live.length > 0 && drawLive(live)];
+      .map(row => ({...row, isRolledOut: isRolledOut(row.name), behind: rows.filter(other => other.name === row.name && other.state === 'behind')}));
+    return [[...unsettled].map(name => plugin(name, rows.filter(row => row.name === name), isRolledOut(name))), live.length > 0 && drawLive(live)];
   };
   return () => [panel('Plugins', source, draw, tryJar()), drawDifferences(), panel('In the box', shipped, drawShipped)];
 }
 
-function plugin(name, versions) {
+function plugin(name, versions, isRolledOut) {
   const trial = versions.find(row => row.state === 'trial');
   return h('article.plugin', {'data-key': name},
-    h('div.head', h('h3', name), h('div.tools', trial ? [keep(trial), remove('End the trial', name)] : remove('Remove', name))),
+    h('div.head', h('h3', name), h('div.tools', trial ? [keep(trial), endTrial(name)] : remove(name, isRolledOut))),
     versions[0].hangs?.map(text => h('p.problem', `It hangs: ${text}`)),
     h('div.cards', versions.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state)).map(row => version(row, trial?.trial))));
 }

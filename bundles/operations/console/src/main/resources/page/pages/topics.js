@@ -20,6 +20,8 @@ const create = () => commandButton('Create a topic', {
     wordsFor('topic:create', [name], ...option('--partitions', partitions), ...option('--replication-factor', replicas)),
 });
 
+const OFFSETS = 'A topic can have fewer records than offsets, because of dropped records, dead letters, compaction and transactions.';
+
 const filtersOf = config => [...new Set(Object.keys(config ?? {}).filter(key => key.startsWith('filter.')).map(key => key.split('.')[1]))];
 
 const health = row => badge(row.offline ? 'offline' : row.underReplicated ? 'under-replicated' : 'online');
@@ -36,7 +38,7 @@ function all(view) {
       {title: 'Filters', wrap: true, cell: row => filtersOf(row.config).map(name => [badge(name, 'accent'), ' '])},
       {title: 'Partitions', field: 'partitions', number: count},
       {title: 'Replicas', field: 'replicationFactor', number: count},
-      {title: 'Records', field: 'records', number: count},
+      {title: 'Offsets', field: 'records', number: count},
     ],
   });
   const ownFirst = rows => rows.toSorted((a, b) => a.topic.startsWith('__') - b.topic.startsWith('__'));
@@ -46,6 +48,6 @@ function all(view) {
     view.redraw();
   };
   const shown = rows => fitting(ownFirst(rows.filter(row => showsInternal || !row.internal)));
-  view.show(() => panel('Topics', source, rows => draw(shown(rows)), create(),
+  view.show(() => panel('Topics', {...source, notes: [OFFSETS, ...source.notes ?? []]}, rows => draw(shown(rows)), create(),
     h('button', {type: 'button', onclick: toggle}, showsInternal ? 'Hide internal topics' : 'Show internal topics'), input()));
 }

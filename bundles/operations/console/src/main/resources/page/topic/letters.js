@@ -1,4 +1,4 @@
-// The newest dead letters of a topic, while its contract makes them.
+// The newest dead letters of a topic, while it has a contract.
 
 import {read, wordsFor} from '../api.js';
 import {commandButton} from '../command.js';
@@ -11,6 +11,7 @@ import {valueOf} from './records.js';
 import {contractOf} from './stored.js';
 
 const LETTERS_MS = 5000;
+const REPLAYED = 'A letter stays in this list after it has been replayed. The dry run of Replay counts the letters that it would still send.';
 
 const header = (row, name) => row.headers.findLast(one => one.key === 'contract.' + name)?.value;
 
@@ -19,7 +20,7 @@ const replay = topic => commandButton('Replay', {
   about: 'Those that pass the contract now are sent to the topic, each once. A dry run counts them.',
   fields: [
     force('Even into a compacted topic, where an old letter replaces the newer value of its key.'),
-    {name: 'again', label: 'Transform again', choices: ['no', 'yes'], help: 'Also the letters in which a changed transform could rewrite a field twice.'},
+    {name: 'again', option: 'transform-again', label: 'Transform again', choices: ['no', 'yes'], help: 'Also the letters in which a changed transform could rewrite a field twice.'},
   ],
   words: values => wordsFor('contract:replay', [topic], ...forced(values), ...(values.again === 'yes' ? ['--transform-again'] : [])),
   draw: outcome,
@@ -40,16 +41,20 @@ export function deadLetters(view, topic, settings) {
     ],
   });
   let source = {};
-  const follow = letters => {
+  // In another mode, earlier letters may still wait. No new letter comes then, so the page asks only once.
+  const follow = (letters, areMade) => {
     source.isEnded = true;
     const words = wordsFor('topic:read', [letters], '--count', '5');
-    source = {letters, words};
-    if (letters) view.poll(source, LETTERS_MS, () => read(words));
+    const next = {letters, areMade, words};
+    source = next;
+    if (letters) view.poll(next, LETTERS_MS, () => read(words).finally(() => (next.isEnded ||= !areMade)));
   };
   return () => {
     const stored = contractOf(topic, settings.result ?? []);
-    const letters = stored.mode === 'dead-letter' && stored.letters;
-    if (letters !== source.letters) follow(letters);
-    return letters && panel('Dead letters', source, rows => [draw(rows.toReversed()), withheld(rows)], h('span.note', 'all are in ', link('topics', letters)), replay(topic));
+    const letters = stored.isSet && stored.letters;
+    const areMade = stored.mode === 'dead-letter';
+    if (letters !== source.letters || areMade !== source.areMade) follow(letters, areMade);
+    return letters && (areMade || source.result?.length > 0) && panel('Dead letters', {...source, notes: [REPLAYED, ...source.notes ?? []]},
+      rows => [draw(rows.toReversed()), withheld(rows)], h('span.note', 'all are in ', link('topics', letters)), replay(topic));
   };
 }

@@ -63,7 +63,7 @@ export default function page(view, topic, wantedPart) {
 function sizes(rows) {
   const has = field => rows?.every(row => typeof row[field] === 'number');
   return [
-    ['Records', count(has('firstOffset') && has('endOffset') && sum(rows, 'endOffset') - sum(rows, 'firstOffset'))],
+    ['Offsets', count(has('firstOffset') && has('endOffset') && sum(rows, 'endOffset') - sum(rows, 'firstOffset'))],
     ['Size of one copy', bytes(has('sizeBytes') && sum(rows, 'sizeBytes'))],
     ['Partitions', count(rows?.length)],
     ['Replicas', count(rows?.[0]?.replicas.length)],

@@ -70,6 +70,7 @@ const write = topic => commandButton('Write a record', {
   ],
   words: ({value, key, headers, partition}) =>
     wordsFor('topic:write', [topic, value], ...option('--key', key), ...option('--header', headers), ...option('--partition', partition)),
+  draw: ({stored, message}) => h(stored ? 'p.done' : 'p.problem.warn', message),
   dryRun: false,
 });
 

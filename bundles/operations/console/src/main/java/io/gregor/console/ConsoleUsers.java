@@ -1,5 +1,6 @@
 package io.gregor.console;
 
+import io.gregor.console.internal.access.PasswordListeners;
 import io.gregor.console.internal.access.PlainUsers;
 import io.gregor.console.internal.access.Rights;
 import io.gregor.console.internal.access.ScramUsers;
@@ -62,6 +63,7 @@ public final class ConsoleUsers implements Users {
     public boolean takesPasswords() {
         List<Object> kafkas = List.of(DefaultKafkaPrincipalBuilder.class, DefaultKafkaPrincipalBuilder.class.getName());
         return live != null
+                && PasswordListeners.exist(config())
                 && config().values().originals().entrySet().stream()
                         .filter(setting ->
                                 setting.getKey().endsWith(BrokerSecurityConfigs.PRINCIPAL_BUILDER_CLASS_CONFIG))

@@ -8,21 +8,31 @@ import io.gregor.internal.node.NodeConfig;
 import io.gregor.internal.node.Role;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.SslClientAuth;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
+import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
+import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 
 /**
  * Finds the listeners on which a password alone logs a user in: they offer its mechanism, check it with Kafka's own code,
  * and require no client certificate. It reads the settings as texts, because Kafka's parser would load the classes that
  * any listener names, and fail for all users if one is missing. Immutable.
  */
-final class PasswordListeners {
+public final class PasswordListeners {
     private static final List<String> OF_PLUGINS = List.of("gregor.authenticator", "gregor.channel.layer");
 
     private PasswordListeners() {}
+
+    /** Whether any listener takes a password of SCRAM or PLAIN. */
+    public static boolean exist(NodeConfig config) {
+        return Stream.concat(Stream.of(PlainSaslServer.PLAIN_MECHANISM), ScramMechanism.mechanismNames().stream())
+                .anyMatch(mechanism -> config.roles().stream()
+                        .anyMatch(role -> !of(config, role, mechanism).isEmpty()));
+    }
 
     static List<ListenerName> of(NodeConfig config, Role role, String mechanism) {
         return config.listeners(role).stream()

@@ -87,7 +87,8 @@ final class Logins {
         if (!users.takesPasswords()) {
             throw new Refusal(
                     Refusal.FORBIDDEN,
-                    "this node takes no passwords while it starts or has a principal.builder.class: use gregor console");
+                    "this node takes no passwords while it starts, has a principal.builder.class, or has no listener"
+                            + " that takes a password alone: use gregor console");
         }
         if (!attempts.begin(call.address(), name)) {
             call.setHeader("Retry-After", String.valueOf(LoginAttempts.WINDOW.toSeconds()));
