@@ -124,7 +124,12 @@ final class LeaderCheck extends ChannelInFront {
                             if (Recovery.count(partition.logStartOffset()) > Recovery.count(batch.offset())) {
                                 return ofRecovered(leader, partition.logStartOffset());
                             }
-                            return isLater || batch.isMissingIn(partition) ? lacks(leader, known) : has(leader);
+                            if (!isLater && !batch.isMissingIn(partition)) {
+                                return has(leader);
+                            }
+                            return !isLater && isOtherRecovery(partition.logStartOffset(), batch)
+                                    ? ofOtherRecovery(leader, partition.logStartOffset())
+                                    : lacks(leader, known);
                         })
                         .orElse(Verdict.UNKNOWN));
     }
@@ -134,6 +139,16 @@ final class LeaderCheck extends ChannelInFront {
         OptionalLong lost = RecoveryGuard.firstLostChange(log, recoveredOffset);
         lost.ifPresent(offset -> quorum.metRecovered(leader.server(), leader.id(), offset));
         return lost.isPresent() ? Verdict.FOREIGN : has(leader);
+    }
+
+    private static boolean isOtherRecovery(long leadersStart, CommittedBatch batch) {
+        return Recovery.count(leadersStart) > 0 && Recovery.count(leadersStart) == Recovery.count(batch.offset());
+    }
+
+    /** This node has followed a recovery of which the leader's copy knew nothing. */
+    private Verdict ofOtherRecovery(Leader leader, long recoveredOffset) {
+        quorum.metRecovered(leader.server(), leader.id(), recoveredOffset);
+        return Verdict.FOREIGN;
     }
 
     private Verdict has(Leader leader) {

@@ -251,7 +251,7 @@ class LeaderCheckTest implements NetworkChannel {
         configure(THREE_VOTERS, "");
 
         assertThat(isPassed(MetadataLog.RECOVERED_EPOCH + 1)).isFalse();
-        assertThat(quorum.other().orElseThrow()).contains("another quorum");
+        assertThat(quorum.other().orElseThrow()).contains("recovered from an older copy", "gregor recover --from");
     }
 
     @Test

@@ -47,7 +47,8 @@ final class RecoveryRules {
                         "",
                         "partitions wait for brokers=" + absent
                                 + " since gregor recover, because those may have the last"
-                                + " records; start them, or unregister a broker that is gone for good",
+                                + " records; start them, or see in their status why they do not join;"
+                                + " unregister only a broker that is gone for good",
                         "replica:list state=offline"));
     }
 
