@@ -18,8 +18,8 @@ import org.osgi.service.component.annotations.Component;
 /**
  * Drops a record if its partition has committed a record with the same header {@code id}.
  *
- * <p>The ids are only in the leader's memory. So a duplicate passes after a change of the leader, after a write whose outcome is unknown, and after
- * 100,000 further ids. Transactions pass unchecked.
+ * <p>The ids are only in the leader's memory. So a duplicate passes after a change of the leader or of this plugin, after a write whose outcome is
+ * unknown, and after 100,000 further ids. Transactions pass unchecked.
  */
 @Component(property = "service.ranking:Integer=-1000")
 @FiltersRecords(filter_name = "deduplication", topic = "events")

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.ShellSocket;
 import io.gregor.itest.Thorough;
+import io.gregor.itest.cluster.Waits;
+import io.gregor.testkit.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +40,28 @@ class ConfigProvidersIT {
         secrets = directory.resolve("secrets.properties");
         Files.writeString(secrets, "keystore=" + TestKey.PASSWORD + "\nrack=" + RACK + "\nsession=47113\n");
         Files.writeString(directory.resolve("key"), TestKey.PASSWORD);
+    }
+
+    @Test
+    void aPluginGetsANewSecretWhenItsFileIsSavedAgain() throws Exception {
+        try (SecuredNode node = SecuredNode.start(home.resolve("node"), with())) {
+            Path deploy = node.process().home().resolve("deploy");
+            ShellSocket.call(node.process().home(), "topic:create orders");
+            Folders.protect(
+                    Files.copy(Path.of("../docs/extend/examples/SizeLimit.java"), deploy.resolve("SizeLimit.java")));
+
+            for (String limit : List.of("1", "2")) {
+                Files.writeString(secrets, "limit=" + limit);
+                Folders.protect(
+                        Files.writeString(deploy.resolve("SizeLimit.cfg"), "max.bytes=${file:" + secrets + ":limit}"));
+
+                Waits.soon()
+                        .untilAsserted(
+                                () -> assertThat(ShellSocket.call(node.process().home(), "topic:write orders large")
+                                                .output())
+                                        .contains("the limit is " + limit));
+            }
+        }
     }
 
     @Test

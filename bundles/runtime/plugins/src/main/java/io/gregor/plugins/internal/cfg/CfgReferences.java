@@ -15,13 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the references of a {@code .cfg} file with the config providers of the node's file. A rollout can bring such a file, so the allow-list
- * of dynamic values applies. A reference to an unknown provider stays text, because a plugin may have variables of its own. Immutable.
+ * of dynamic values applies. A reference to an unknown provider stays text, because a plugin may have variables of its own. The names of
+ * Kafka's providers are an exception, or the reference itself would serve as the secret. Immutable.
  *
  * @param node the settings of the node's file; null until they are read
  */
 record CfgReferences(@Nullable AbstractConfig node) {
     private static final String PROVIDERS = AbstractConfig.CONFIG_PROVIDERS_CONFIG;
     private static final String VALUE = "value";
+    private static final Set<String> OF_KAFKA = Set.of("file", "env", "directory");
 
     /** A refusal names the key, and never quotes the value or the provider's fault. */
     Map<String, String> resolve(String pid, Map<String, String> values) throws RefusedChangeException {
@@ -32,10 +34,11 @@ record CfgReferences(@Nullable AbstractConfig node) {
             if (value == null || !providersIn(value).isEmpty()) {
                 throw new RefusedChangeException(
                         "key=" + one.getKey() + " of file=" + pid + CfgFile.ENDING
-                                + " refers to a secret that provider=" + String.join(",", providers) + " does not give",
+                                + " refers to a secret that provider=" + String.join(",", providers) + " does not give:"
+                                + " the secret is missing, or the node's " + PROVIDERS + " do not allow it",
                         "check the path and the key, the provider's " + PROVIDERS
                                 + ".NAME.param.*, and the allow-list -D"
-                                + AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY);
+                                + AbstractConfig.AUTOMATIC_CONFIG_PROVIDERS_PROPERTY + ", and save the file again");
             }
             resolved.put(one.getKey(), value);
         }
@@ -49,7 +52,7 @@ record CfgReferences(@Nullable AbstractConfig node) {
                 .toList();
         return references(value)
                 .map(CfgReferences::provider)
-                .filter(known::contains)
+                .filter(provider -> known.contains(provider) || OF_KAFKA.contains(provider))
                 .collect(Collectors.toSet());
     }
 

@@ -47,9 +47,13 @@ public final class PluginConfigurations {
     private final BooleanSupplier isSigned;
     private final Supplier<@Nullable AbstractConfig> nodeFile;
 
-    /** The values of {@link #given} with their references resolved. They are known only so that texts can hide them. */
+    /** The values of {@link #given} with their references resolved, so that texts can hide them and a new secret is noticed. */
     private final Map<Bundle, List<Map<String, String>>> resolved = new WeakHashMap<>();
 
+    /** The stamp of a bundle's files when its secrets were last compared. */
+    private final Map<Bundle, String> compared = new WeakHashMap<>();
+
+    private final Set<Bundle> withOldSecrets = Collections.newSetFromMap(new WeakHashMap<>());
     private final Map<Bundle, CfgValues> given = new ConcurrentHashMap<>();
     private final Map<Bundle, List<Recipient>> components = new WeakHashMap<>();
 
@@ -183,9 +187,39 @@ public final class PluginConfigurations {
         return List.copyOf(all);
     }
 
+    /** Whether a plugin's files have been saved since the last call, and their references now give other secrets. */
+    public boolean takeNewSecrets(PluginBundle plugin) {
+        Bundle bundle = Objects.requireNonNull(plugin.bundle());
+        String stamp = folder.stamp(choice(plugin).pids());
+        String before = compared.put(bundle, stamp);
+        if (before == null || before.equals(stamp) || hasSameSecrets(bundle)) {
+            return false;
+        }
+        withOldSecrets.add(bundle);
+        return true;
+    }
+
+    private boolean hasSameSecrets(Bundle bundle) {
+        CfgValues values = given(bundle);
+        try {
+            return List.copyOf(resolve(values).values())
+                    .equals(resolved.getOrDefault(bundle, List.copyOf(new TreeMap<>(values.byPid()).values())));
+        } catch (RefusedChangeException reportedWhenApplied) {
+            return false;
+        }
+    }
+
+    private Map<String, Map<String, String>> resolve(CfgValues values) throws RefusedChangeException {
+        Map<String, Map<String, String>> byPid = new TreeMap<>();
+        for (Map.Entry<String, Map<String, String>> one : values.byPid().entrySet()) {
+            byPid.put(one.getKey(), new CfgReferences(nodeFile.get()).resolve(one.getKey(), one.getValue()));
+        }
+        return byPid;
+    }
+
     /** Puts the values into Configuration Admin, for a version that is about to start. */
     void give(PluginBundle plugin, CfgValues values) throws RefusedChangeException {
-        if (values.equals(given(plugin))) {
+        if (!withOldSecrets.remove(plugin.bundle()) && values.equals(given(plugin))) {
             return;
         }
         List<Recipient> recipients = recipients(plugin);
@@ -196,16 +230,15 @@ public final class PluginConfigurations {
                                 !Collections.disjoint(one.pids(), values.byPid().keySet())))
                 .forEach(pid -> byPid.put(pid, Map.of()));
         CfgChoice.pids(recipients.stream().filter(Recipient::isRequired)).forEach(byPid::remove);
-        List<Map<String, String>> files = new ArrayList<>();
-        for (Map.Entry<String, Map<String, String>> one : values.byPid().entrySet()) {
-            files.add(new CfgReferences(nodeFile.get()).resolve(one.getKey(), one.getValue()));
+        Map<String, Map<String, String>> files = resolve(values);
+        for (Map.Entry<String, Map<String, String>> one : files.entrySet()) {
             byPid.put(
                     one.getKey(),
-                    new SteeringKeys(one.getKey(), recipients).properties(files.getLast(), isSigned.getAsBoolean()));
+                    new SteeringKeys(one.getKey(), recipients).properties(one.getValue(), isSigned.getAsBoolean()));
         }
         Bundle bundle = Objects.requireNonNull(plugin.bundle());
         given.put(bundle, values);
-        resolved.put(bundle, files);
+        resolved.put(bundle, List.copyOf(files.values()));
         publishSecrets();
         try {
             entries.put(bundle, byPid);

@@ -151,7 +151,7 @@ public final class Reconfigurer {
         }
         // A new version may accept what the previous one has refused. A restart changes nothing, though.
         boolean isUntried = starts.takeUntried(serving) && hasPolled;
-        if (choice.wanted().equals(configurations.given(serving))
+        if ((choice.wanted().equals(configurations.given(serving)) && !configurations.takeNewSecrets(serving))
                 || (configurations.refusal(serving).isPresent() && !isUntried)) {
             return false;
         }

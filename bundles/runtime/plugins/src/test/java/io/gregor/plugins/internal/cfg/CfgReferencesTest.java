@@ -58,6 +58,11 @@ class CfgReferencesTest {
     }
 
     @Test
+    void aProviderOfKafkaThatTheNodeLacksIsRefused() {
+        assertThatThrownBy(() -> resolve("${env:SEAL}")).hasMessageContaining("provider=env");
+    }
+
+    @Test
     void aProviderThatTheAllowListLacksIsRefused() {
         System.setProperty(ALLOW_LIST, "none");
 
