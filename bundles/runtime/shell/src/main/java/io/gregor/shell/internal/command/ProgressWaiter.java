@@ -54,7 +54,7 @@ public final class ProgressWaiter {
     public void showProgress() {
         String now = progress.get();
         if (!now.isEmpty() && !now.equals(shown)) {
-            console.println(now);
+            now.lines().forEach(console::println); // the console of a command escapes a break within a line
             console.flush();
             shown = now;
         }
