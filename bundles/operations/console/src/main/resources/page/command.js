@@ -1,8 +1,9 @@
 // Buttons that stand for shell commands. Each opens a form that shows the command before it runs.
 
+import {inForm} from './advice.js';
 import {change, may} from './api.js';
 import {h, render} from './dom.js';
-import {firstValues, inputs, valuesOf, withFieldNames} from './fields.js';
+import {firstValues, inputs, valuesOf} from './fields.js';
 import {commandLine} from './format.js';
 import {differences, warningBoxes} from './parts.js';
 
@@ -11,6 +12,9 @@ const dialog = document.getElementById('command');
 /** Apply stays disabled for this long after the page has changed, so that the second half of a double click is no answer. */
 const DOUBLE_CLICK_MS = 700;
 const afterDoubleClick = () => new Promise(resume => setTimeout(resume, DOUBLE_CLICK_MS));
+
+/** A rollout can take many minutes, so the form goes on waiting after this time, but says what it does not know. */
+const LATE_MS = 30_000;
 
 /**
  * A button for a command, or nothing if the user may not run it. The form has:
@@ -79,7 +83,9 @@ function open({title, about, fields: own = [], words, changes, dryRun = true, da
     const line = wordsOf(words, valuesOf(fields, typed));
     const running = requireUnchanged(own, load).then(() => change(option ? line.toSpliced(1, 0, option) : line).catch(isDry ? undefined : lost));
     redraw({running: true});
+    const late = setTimeout(() => redraw({running: true, isLate: !isDry}), LATE_MS);
     const ended = await running.then(reply => ({applied: !isDry, ...reply}), refusal);
+    clearTimeout(late);
     if (ended.confirmation) lockApply();
     redraw(ended);
     (outcome.applied || outcome.confirmation ? form.querySelector('[type=button]') : event.submitter).focus();
@@ -106,17 +112,18 @@ async function requireUnchanged(fields, load) {
   }
 }
 
-const warningsOf = result => warningBoxes(result.warnings ?? []);
+const warningsOf = (result, fields) => warningBoxes((result.warnings ?? []).map(warning => inForm(warning, fields)));
 
-function report({running, isUnknown, error, result, confirmation}, draw, fields) {
+function report({running, isLate, isUnknown, error, result, confirmation}, draw, fields) {
+  if (isLate) return h('p.problem.warn', 'No response has arrived yet, so the outcome is unknown. The change may be done, or still go on.');
   if (running) return h('p.note', 'Running… It goes on if you close this.');
   if (isUnknown) return h('p.problem.warn', 'The outcome is unknown, because the response did not arrive. Check whether it was done before you try again.');
-  if (error) return h('p.problem', withFieldNames(error, fields));
-  if (confirmation) return [warningsOf(result), h('p', h('b', 'Nothing was changed yet. If you accept these losses, press Apply anyway.'))];
+  if (error) return h('p.problem', inForm(error, fields));
+  if (confirmation) return [warningsOf(result, fields), h('p', h('b', 'Nothing was changed yet. If you accept these losses, press Apply anyway.'))];
   if (result && draw) return draw(result);
   return result && [
     result.changes?.length > 0 && differences(result.changes),
-    h('p.done', result.message),
-    warningsOf(result),
+    h('p.done', result.message && inForm(result.message, fields)),
+    warningsOf(result, fields),
   ];
 }

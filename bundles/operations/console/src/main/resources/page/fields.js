@@ -2,7 +2,8 @@
 //
 // A field has a `name` and a `label`, and optionally a first `value`, an `example` in the empty input, a `help` below it,
 // `choices`, and `when`, which tells from all values whether it is shown. It may be `optional`. With `isList` its value is an
-// array, and with `isText` it has several lines and is not trimmed. `problem` returns why a text must not be sent.
+// array, and with `isText` it has several lines. Such a text is not trimmed, nor is one with `isExact`.
+// `problem` returns why a text must not be sent.
 // `hints` returns an example and a help that depend on all values. `option` is the option that it stands for, if its name is another.
 
 import {h} from './dom.js';
@@ -18,7 +19,7 @@ export const isShown = (field, typed) => field.when?.(typed) ?? true;
 /** What was typed, for a command. A hidden field is empty, and one that must still be filled has its name in capitals. */
 export const valuesOf = (fields, typed) => Object.fromEntries(fields.map(field => {
   if (!isShown(field, typed)) return [field.name, field.isList ? [] : ''];
-  const texts = [typed[field.name]].flat().map(text => (field.isText ? text : text.trim())).filter(Boolean);
+  const texts = [typed[field.name]].flat().map(text => (field.isText || field.isExact ? text : text.trim())).filter(Boolean);
   if (!texts.length && !field.optional) texts.push(field.name.toUpperCase());
   return [field.name, field.isList ? texts : texts[0] ?? ''];
 }));
@@ -37,12 +38,6 @@ export const skipped = values => option('--skip', values.skip?.split(/[\s,]+/));
 /** The field for --stepwise, and its words. */
 export const stepwise = {name: 'stepwise', label: 'In steps', choices: ['no', 'yes'], help: 'Goes below half or above double, by one change for each step.'};
 export const inSteps = values => (values.stepwise === 'yes' ? ['--stepwise'] : []);
-
-/** A refusal names its way out as an option of the shell. The user of a form needs the field that stands for that option. */
-export const withFieldNames = (refusal, fields) => refusal.replace(/(?<= |\()(?:in gregor shell, )?(add )?--([a-z-]+)(?: NODE)?(?![\w=-])/g, (text, add, name) => {
-  const field = fields.find(one => (one.option ?? one.name) === name);
-  return field ? `${add ? 'use ' : ''}the field “${field.label}”` : text;
-});
 
 /** Draws the fields, which write into `typed`. */
 export const inputs = (fields, typed) => fields.filter(field => isShown(field, typed)).map(field => ({...field, ...field.hints?.(typed)})).map(field =>

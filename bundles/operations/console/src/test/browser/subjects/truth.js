@@ -16,9 +16,10 @@ test('names and values that begin with a dash stay values', async () => {
   await goTo('--force');
   await press(page, 'Write a record');
   await field('Value').fill('--help');
-  await field('Key').fill('- item');
+  await field('Key').fill('- item ');
   await apply('offset=0 written');
   await sees(row(panel('Newest records'), '--help'), '- item');
+  assert.match(await node.shell('topic:read -o json -- --force'), /"key":"- item "/);
   await press(panel('Search'), 'Search');
   await sees(panel('Search'), '1 records searched');
 
@@ -46,6 +47,21 @@ test('a change whose response is lost has an unknown outcome, and cannot be appl
   await press(dialog(), 'Close');
   await sees(panel('Newest records'), 'only once');
   faults.splice(0, faults.length, ...faults.filter(fault => !fault.includes('net::ERR_FAILED')));
+});
+
+test('a change without a response says after half a minute that its outcome is unknown', async () => {
+  const tab = await newTab();
+  await tab.clock.install();
+  await tab.route('**/api/topic/create', () => {});
+  await tab.goto(await node.shell('console:open'));
+  await tab.getByRole('link', {name: 'Topics', exact: true}).click();
+  await press(tab, 'Create a topic');
+  await field('Name', tab).fill('late');
+  await press(dialog(tab), 'Apply');
+  await sees(dialog(tab), 'Running');
+  await tab.clock.fastForward(30_000);
+  await sees(dialog(tab), 'the outcome is unknown');
+  await tab.close();
 });
 
 test('a filter finds a row as the table shows it, and does not deny the other rows', async () => {

@@ -2,7 +2,7 @@
 
 import {may, read, wordsFor} from '../api.js';
 import {h} from '../dom.js';
-import {commandLine, count, ms, percent, plural, rate} from '../format.js';
+import {commandLine, count, ms, percent, plural, rate, time} from '../format.js';
 import {clientLink, crumbs, empty, panel, table} from '../parts.js';
 
 const WATCH_S = 10;
@@ -52,6 +52,7 @@ export default function client(view, name, kind) {
     Object.assign(source, {error: undefined}, await read(words).catch(error => ({error: error.message})));
     clearInterval(clock);
     watchedS = undefined;
+    if (!source.error) source.atMs = Date.now();
     view.redraw();
   }
 
@@ -86,6 +87,7 @@ export default function client(view, name, kind) {
     const {result} = source;
     return [
       crumbs(kind === 'group' ? 'groups' : 'connections', name),
+      source.atMs && h('p.note', `This page shows the ${WATCH_S} seconds before ${time(source.atMs)}, and does not renew itself.`),
       result?.causes.map(verdict),
       panel('Where its time goes', source, stages, !source.denied && progress()),
       result && panel('Its requests', {result, notes: ['The times of this table leave out the time for which a quota throttles the client.']}, () => drawApis(result.apis)),

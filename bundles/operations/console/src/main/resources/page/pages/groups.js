@@ -52,8 +52,9 @@ const reset = group => commandButton('Reset offsets', {
   fields: [
     {name: 'to', label: 'To', example: 'earliest, latest, 1234 or 2026-05-01T12:00Z'},
     {name: 'topic', label: 'Topic', example: 'all that it has read', optional: true},
+    {name: 'partition', label: 'Partition', example: 'all', optional: true},
   ],
-  words: ({to, topic}) => wordsFor('group:reset', [group, to], ...option('--topic', topic)),
+  words: ({to, topic, partition}) => wordsFor('group:reset', [group, to], ...option('--topic', topic), ...option('--partition', partition)),
   danger: true,
 });
 
@@ -101,7 +102,7 @@ function one(view, group) {
     ],
   });
   const drawLag = rows => h('div.provided',
-    hasLag(rows) && drawCurve(history),
+    hasLag(rows) && h('div', {class: history.isPaused && 'stale'}, drawCurve(history)),
     history.isPaused && h('p.problem', 'The curve pauses, because the end of a partition is unknown.'),
     h('div', drawOffsets(rows)));
   const explain = () => clientLink(group, 'group', 'Why is it slow?');

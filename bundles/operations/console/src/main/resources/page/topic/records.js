@@ -64,8 +64,8 @@ const write = topic => commandButton('Write a record', {
   about: 'The topic’s contract and transforms apply to it, and may drop it or make it a dead letter. A record cannot be taken back.',
   fields: [
     {name: 'value', label: 'Value', example: '{"id": 1}', isText: true},
-    {name: 'key', label: 'Key', example: 'none', optional: true},
-    {name: 'headers', label: 'Headers', example: 'trace-id=4bf9', optional: true, isList: true},
+    {name: 'key', label: 'Key', example: 'none', optional: true, isExact: true},
+    {name: 'headers', label: 'Headers', example: 'trace-id=4bf9', optional: true, isList: true, isExact: true},
     {name: 'partition', label: 'Partition', example: 'by the key', optional: true},
   ],
   words: ({value, key, headers, partition}) =>

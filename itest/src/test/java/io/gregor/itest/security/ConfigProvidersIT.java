@@ -9,6 +9,8 @@ import io.gregor.itest.cluster.Waits;
 import io.gregor.testkit.Folders;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,14 @@ class ConfigProvidersIT {
                                                 .output())
                                         .contains("the limit is " + limit));
             }
+
+            Files.writeString(secrets, "");
+            Files.setLastModifiedTime(deploy.resolve("SizeLimit.cfg"), FileTime.from(Instant.now()));
+            Waits.soon()
+                    .untilAsserted(
+                            () -> assertThat(ShellSocket.call(node.process().home(), "plugin:list")
+                                            .output())
+                                    .containsPattern("SizeLimit.cfg .*broken .*keeps its previous values"));
         }
     }
 

@@ -45,6 +45,15 @@ class FelixShellIT {
     }
 
     @Test
+    void grepWritesOnlyItsLinesIntoAFileAndLeavesTheFileAloneWithoutAMatch(@TempDir Path folder) {
+        Path file = folder.resolve("found");
+        succeed("echo first | grep first > " + file);
+
+        assertThat(node.shell("echo second | grep third > " + file).status()).isEqualTo(1);
+        assertThat(file).hasContent("first\n");
+    }
+
+    @Test
     void pipesAndSequencesWorkWithBothKindsOfCommands() {
         assertThat(succeed("lb -s | grep io.gregor.shell").lines())
                 .singleElement()

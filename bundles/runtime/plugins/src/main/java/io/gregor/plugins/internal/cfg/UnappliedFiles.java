@@ -99,6 +99,13 @@ public final class UnappliedFiles {
                     .refusal(plugin)
                     .ifPresent(why -> refusals.put(pid, why + "; correct the file and save it again"));
         }
+        if (choice.wanted().equals(given)) { // only a new secret can have been refused
+            configurations
+                    .refusal(plugin)
+                    .ifPresent(why -> given.byPid()
+                            .keySet()
+                            .forEach(pid -> refusals.put(pid, why + "; correct the secret, and save the file again")));
+        }
         refusals.forEach((pid, why) -> {
             String effect = given.byPid().containsKey(pid) ? " keeps its previous values: " : " does not get it: ";
             rows.put(pid, row(pid, State.BROKEN, "plugin=" + plugin.name() + effect + why));

@@ -110,8 +110,15 @@ public final class Redirections implements Function, AutoCloseable {
         pending.addAll(outputs);
         // Without arguments, a closure has those of the closure around it.
         Object result = ((Function) arguments.getFirst()).execute(session, null);
-        Process.Utils.current()
-                .error(statuses.getOrDefault(outputs.getFirst().redirection().statement(), 0));
+        Statement statement = outputs.getFirst().redirection().statement();
+        int status = statuses.getOrDefault(statement, 0);
+        // Within a closure, grep returns whether it has matched. That is its status, and no part of its output.
+        if (result instanceof Boolean hasMatched
+                && statement.tokens().getFirst().toString().matches("(gogo:)?grep")) {
+            status = hasMatched ? 0 : 1;
+            result = null;
+        }
+        Process.Utils.current().error(status);
         List<Pending> standard =
                 outputs.stream().filter(Pending::isStandardOutput).toList();
         for (Pending output : standard) {

@@ -1,11 +1,13 @@
 package io.gregor.shell.workbench.topic;
 
 import io.gregor.shell.internal.brokers.BrokerCalls;
+import io.gregor.shell.internal.output.StatusException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -17,6 +19,7 @@ import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceRequest;
@@ -24,11 +27,14 @@ import org.apache.kafka.common.requests.ProduceResponse;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.image.TopicImage;
+import org.jspecify.annotations.Nullable;
 
 /** Writes one record with {@code acks=all}. Owned by the thread that runs the command. */
 public record RecordWriter(BrokerCalls calls) {
     private static final int TIMEOUT_MS = 20_000;
     private static final short ALL_ACKS = -1;
+    private static final Set<Errors> AFTER_APPEND =
+            Set.of(Errors.REQUEST_TIMED_OUT, Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND);
 
     /** A record in UTF-8. Immutable. */
     public record Content(Optional<String> key, String value, Map<String, String> headers) {}
@@ -46,22 +52,39 @@ public record RecordWriter(BrokerCalls calls) {
                         .setPartitionData(List.of(new PartitionProduceData()
                                 .setIndex(partition)
                                 .setRecords(records(content, timestamp)))));
-        PartitionProduceResponse result = calls.call(
-                        Topics.leader(topic, partition),
-                        ProduceRequest.builder(request),
-                        ProduceResponse.class,
-                        TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
-                .data()
-                .responses()
-                .iterator()
-                .next()
-                .partitionResponses()
-                .get(0);
+        PartitionProduceResponse result = send(Topics.leader(topic, partition), request);
+        if (AFTER_APPEND.contains(Errors.forCode(result.errorCode()))) {
+            throw unknown(Errors.forCode(result.errorCode()).message());
+        }
         BrokerCalls.require(
                 result.errorCode(),
                 result.errorMessage(),
                 "partition=" + name + "-" + partition + " has not acknowledged the record");
         return new WrittenRecord(topic, partition, result.baseOffset(), timestamp, null);
+    }
+
+    private PartitionProduceResponse send(int leader, ProduceRequestData request) {
+        try {
+            return calls.call(
+                            leader,
+                            ProduceRequest.builder(request),
+                            ProduceResponse.class,
+                            TIMEOUT_MS + BrokerCalls.READ_TIMEOUT_MS)
+                    .data()
+                    .responses()
+                    .iterator()
+                    .next()
+                    .partitionResponses()
+                    .get(0);
+        } catch (IllegalArgumentException unanswered) {
+            throw unknown(unanswered.getMessage());
+        }
+    }
+
+    private static StatusException unknown(@Nullable String reason) {
+        return new StatusException(
+                StatusException.Kind.UNKNOWN_OUTCOME,
+                "not known whether the record is stored, so read the topic before you write again: " + reason);
     }
 
     /** Writes for a user of the cluster, whom the topic's filters then see instead of the broker. */
@@ -88,6 +111,9 @@ public record RecordWriter(BrokerCalls calls) {
                     timestamp,
                     user);
         } catch (CompletionException failed) {
+            if (AFTER_APPEND.contains(Errors.forException(failed))) {
+                throw unknown(failed.getMessage());
+            }
             throw new IllegalArgumentException(
                     "partition=" + topic.name() + "-" + partition + " has not acknowledged the record: "
                             + Objects.requireNonNullElse(failed.getCause(), failed)
