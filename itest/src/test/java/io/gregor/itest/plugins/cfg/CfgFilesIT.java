@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import io.gregor.itest.Background;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.SharedNode;
+import io.gregor.itest.Thorough;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.plugins.PluginJar;
 import io.gregor.itest.shipped.Batches;
@@ -108,6 +109,7 @@ class CfgFilesIT {
     }
 
     @Test
+    @Thorough
     void aRestoredFileDoesNotBringBackWhatWasRemovedOfItsRollout(@TempDir Path folder) throws IOException {
         Path values = Files.writeString(folder.resolve("SizeLimit.cfg"), "max.bytes=1");
         rollOut("SizeLimit", values);

@@ -12,7 +12,7 @@ import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 
@@ -60,20 +60,22 @@ public final class PluginFolder {
     public static Path removedName(Path plugin) {
         Path free = plugin;
         for (int n = 1; Files.exists(free, LinkOption.NOFOLLOW_LINKS); n++) {
-            free = removedName(plugin, n);
+            free = plugin.resolveSibling(plugin.getFileName() + "." + n + ".removed");
         }
         return free;
     }
 
-    private static Path removedName(Path plugin, int n) {
-        return plugin.resolveSibling(plugin.getFileName() + "." + n + ".removed");
-    }
-
     /** The files to which removals have renamed a plugin's file. */
-    public static List<Path> removedCopies(Path plugin) {
-        return IntStream.iterate(1, n -> n + 1)
-                .mapToObj(n -> removedName(plugin, n))
-                .takeWhile(Files::exists)
-                .toList();
+    public static List<Path> removedCopies(Path plugin) throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote(String.valueOf(plugin.getFileName())) + "(\\.\\d+)?\\.removed");
+        Path deploy = plugin.resolveSibling(".");
+        if (!Files.isDirectory(deploy)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(deploy)) {
+            return files.filter(file ->
+                            name.matcher(String.valueOf(file.getFileName())).matches())
+                    .toList();
+        }
     }
 }
