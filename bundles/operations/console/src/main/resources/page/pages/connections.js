@@ -13,8 +13,8 @@ const LARGEST_GROUPS = 4;
 /** An id is the local address, the remote address, a processor and a number. */
 const remoteOf = id => id.match(/:\d+-(.*:\d+)-/)?.[1] ?? id;
 
-/** A node calls the controllers with its id as the client id. Nobody can watch such a client. */
-const isOfNode = row => row.role === 'controller' && /^\d+$/.test(row.clientId);
+/** A node calls the controllers with its id in the client id. Nobody can watch such a client. */
+const isOfNode = row => row.role === 'controller' && /^(raft-client-)?\d+$/.test(row.clientId);
 
 const kill = row => commandButton('Kill', {
   title: `Close the connection of ${row.remote}`,
@@ -34,7 +34,7 @@ export default function connections(view) {
     descending: true,
     columns: [
       {title: 'Client', field: 'client', wrap: true},
-      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [isOfNode(row) ? `node ${row.clientId}` : clientLink(row.clientId), h('div.note', row.remote)]},
+      {title: 'Client id', field: 'clientId', wrap: true, cell: row => [isOfNode(row) ? `node ${row.clientId.split('-').at(-1)}` : clientLink(row.clientId), h('div.note', row.remote)]},
       {title: 'Principal', field: 'principal', wrap: true},
       {title: 'Listener', field: 'listener'},
       {title: 'Thread', field: 'processor', number: id => `#${id}`},
