@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gregor.itest.GregorProcess.Finished;
+import io.gregor.itest.Thorough;
 import io.gregor.itest.cluster.Cluster;
 import io.gregor.itest.cluster.GregorNode;
 import io.gregor.itest.cluster.Waits;
@@ -79,6 +80,7 @@ class EverydaySettingsIT {
     }
 
     @Test
+    @Thorough
     void theDefaultsOfTopicsAndTheLimitsOfClientsHoldAfterARestartUntilTheirUndo() {
         try (SteadyTraffic traffic = traffic("steady", 1, 2, 3)) {
             assertBehaviour(false);
@@ -196,6 +198,7 @@ class EverydaySettingsIT {
     }
 
     @Test
+    @Thorough
     void aShorterLagTimeTakesAFrozenFollowerOutOfTheIsrAlsoAfterARestart() {
         TopicPartition partition = new TopicPartition("lagging", 0);
         try (SteadyTraffic traffic = traffic(partition.topic(), 2, 3)) {

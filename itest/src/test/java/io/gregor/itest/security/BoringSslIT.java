@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gregor.itest.GregorProcess;
 import io.gregor.itest.GregorProcess.Finished;
 import io.gregor.itest.LongRun;
+import io.gregor.itest.Thorough;
 import io.gregor.itest.cluster.Waits;
 import io.gregor.itest.load.Load;
 import java.io.IOException;
@@ -44,6 +45,7 @@ class BoringSslIT {
     }
 
     @Test
+    @Thorough
     void aListenerSwitchesUnderLoadAndKeepsItsRules() throws Exception {
         try (SecuredNode node = SecuredNode.start(home)) {
             Load.createTopics(node.process());
