@@ -59,8 +59,16 @@ public final class SwitchedFilter implements BundleActivator {
         removal.getAndSet(() -> {}).run();
         if (kind != Kind.NONE) {
             RecordFilter filter = kind == Kind.WAITING ? new Waiting(seen) : new Reading(seen);
-            Map<String, Object> properties =
-                    Map.of("filter.name", "benchmark", "topic", TOPIC, "filter.brief", kind == Kind.BRIEF_READING);
+            // The node remembers a filter that fails closed, and would refuse the topic while that filter is away.
+            Map<String, Object> properties = Map.of(
+                    "filter.name",
+                    "benchmark",
+                    "topic",
+                    TOPIC,
+                    "filter.fails",
+                    "open",
+                    "filter.brief",
+                    kind == Kind.BRIEF_READING);
             removal.set(
                     context.registerService(RecordFilter.class, filter, FrameworkUtil.asDictionary(properties))
                             ::unregister);
