@@ -37,8 +37,14 @@ class MessageRuleTest {
             List.of("JournalLine", "LiveConfig", "OlderEntries", "StartCheck");
 
     /** The class looks for a name, or for a constant that it shares with the writer. */
-    private static final List<String> FOR_NAMES =
-            List.of("CompiledSchema", "HistoryText", "NodeRules", "PluginCommands", "TopicConfigs", "UnitSandbox");
+    private static final List<String> FOR_NAMES = List.of(
+            "ChangeWords",
+            "CompiledSchema",
+            "HistoryText",
+            "NodeRules",
+            "PluginCommands",
+            "TopicConfigs",
+            "UnitSandbox");
 
     /** The search only chooses a hint, which the class adds to the message. */
     private static final List<String> FOR_HINTS = List.of("RuleTrial");

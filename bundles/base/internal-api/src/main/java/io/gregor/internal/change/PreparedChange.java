@@ -6,6 +6,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** A validated change. The node calls either {@link #commit} or {@link #undo}, once. Reconfiguration thread. */
 public interface PreparedChange {
+    /** How the report of a removed listener begins. The journal tells such a removal by this text. */
+    String DRAINED = "drained=";
+
     /**
      * Puts the new values into effect before it returns.
      *

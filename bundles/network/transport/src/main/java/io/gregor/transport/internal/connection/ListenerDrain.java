@@ -1,5 +1,6 @@
 package io.gregor.transport.internal.connection;
 
+import io.gregor.internal.change.PreparedChange;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** The deadline and the counters of a listener's drain, which all its processors share. Shared: any thread. */
@@ -35,6 +36,7 @@ public final class ListenerDrain {
 
     /** The counters as one line for the operator. */
     public String report() {
-        return "drained=" + (included.get() - closed.get()) + " closed=" + closed + " unanswered=" + unanswered;
+        return PreparedChange.DRAINED + (included.get() - closed.get()) + " closed=" + closed + " unanswered="
+                + unanswered;
     }
 }

@@ -3,6 +3,7 @@ package io.gregor.shell.internal.journal;
 import io.gregor.internal.change.EntryContext;
 import io.gregor.internal.change.Journal;
 import io.gregor.internal.change.LiveConfig.JournalEntry;
+import io.gregor.internal.change.PreparedChange;
 import io.gregor.shared.keys.ListenerLayoutKeys;
 import io.gregor.shared.secrets.SecretKeys;
 import io.gregor.shared.text.Printable;
@@ -128,7 +129,8 @@ public record ChangeWords(JournalEntry entry) {
         if (after == null) {
             // The file may still have the listener. Only a listener that is gone has drained.
             return Optional.of(
-                    (entry.result().contains("drained=") ? "removed " : "unset the stored address of ") + listener);
+                    (entry.result().contains(PreparedChange.DRAINED) ? "removed " : "unset the stored address of ")
+                            + listener);
         }
         return Optional.of(
                 after.equals(ListenerLayoutKeys.REMOVED) ? "removed " + listener : "set " + listener + " to " + after);
