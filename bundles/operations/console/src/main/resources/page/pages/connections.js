@@ -61,7 +61,7 @@ export default function connections(view) {
     const rows = all.filter(fits);
     return [
       h('div.cards', source.result && Object.entries(GROUPS).map(([title, field]) => largest(title, field, rows.filter(row => !isOfNode(row)), pick))),
-      rows.some(isOfNode) && h('p.note', 'These counts leave out the nodes’ own connections to the controller.'),
+      rows.some(isOfNode) && h('p.note', {'data-key': 'left-out'}, 'These counts leave out the nodes’ own connections to the controller.'),
       drawPanels(),
       panel('Who is connected', {...source, notes: [`These are only the connections of node ${session.nodeId}.`, ...source.notes ?? []]}, () => drawTable(rows),
         h('span.note', {id: 'connection-count'}, source.result && [filter && `${count(rows.length)} of `, plural(all.length, 'connection'), ` of node ${session.nodeId}`]),
