@@ -1,5 +1,6 @@
 package io.gregor.shared.metadata;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.gregor.internal.metadata.MetadataFeed;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,7 +17,12 @@ import org.jspecify.annotations.Nullable;
 public final class PublisherInstallation {
     private final MetadataFeed feed;
     private final MetadataPublisher publisher;
-    private volatile @Nullable CompletableFuture<Void> installed;
+
+    @GuardedBy("this")
+    private @Nullable CompletableFuture<Void> installed;
+
+    @GuardedBy("this")
+    private boolean isRemoved;
 
     /** Does not install the publisher yet. */
     public PublisherInstallation(MetadataFeed feed, MetadataPublisher publisher) {
@@ -29,15 +35,23 @@ public final class PublisherInstallation {
         return publisher.name();
     }
 
-    /** Installs the publisher; call it once. The future may complete before the publisher receives its first image. */
-    public CompletableFuture<Void> install() {
+    /**
+     * Installs the publisher; call it once. The future may complete before the publisher receives its first image. The future fails
+     * after {@link #remove}, because a publisher that a late thread installs would keep its name from its successor.
+     */
+    public synchronized CompletableFuture<Void> install() {
+        if (isRemoved) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException("publisher=" + name() + " has been removed"));
+        }
         CompletableFuture<Void> started = feed.install(publisher);
         installed = started;
         return started;
     }
 
     /** Removes and closes the publisher. The future completes when the publisher will not be called again. */
-    public CompletableFuture<Void> remove() {
+    public synchronized CompletableFuture<Void> remove() {
+        isRemoved = true;
         CompletableFuture<Void> started = installed;
         if (started == null || started.isCompletedExceptionally()) {
             return CompletableFuture.completedFuture(null);

@@ -38,6 +38,13 @@ class PublisherInstallationTest {
     }
 
     @Test
+    void doesNotInstallAPublisherThatHasBeenRemoved() {
+        assertThat(installation.remove()).isCompleted();
+
+        assertThat(installation.install()).isCompletedExceptionally();
+    }
+
+    @Test
     void doesNotRemoveAPublisherWhoseInstallationFailed() {
         feed.installed.completeExceptionally(new IllegalStateException("loader is closed"));
         assertThat(installation.install()).isCompletedExceptionally();
