@@ -38,7 +38,8 @@ final class FrameworkProperties {
         properties.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
         properties.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, classPathPackages());
         properties.put("ds.lock.timeout.milliseconds", SLOWEST_ACTIVATION_MS);
-        // Configuration Admin would write the secrets of .cfg files to the disk. The node ends if that bundle stops.
+        // Configuration Admin would write the secrets of .cfg files to the disk. Memory is enough,
+        // because the node ends when Configuration Admin stops.
         properties.put("felix.cm.pm", "memory");
         properties.put("felix.resolver.parallelism", "1");
 

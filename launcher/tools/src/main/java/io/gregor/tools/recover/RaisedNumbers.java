@@ -6,10 +6,10 @@ import java.time.Instant;
 /**
  * The epochs and producer ids with which a recovered quorum begins. A copy cannot know of a recovery that has run since, so a fixed
  * margin would give out that recovery's numbers again. The numbers come from the clock instead, which runs faster than any cluster
- * uses them up. Immutable.
+ * uses up epochs and ids. Immutable.
  */
 record RaisedNumbers(Instant now) {
-    /** What an epoch rises by if the clock is not ahead of it. */
+    /** What an epoch rises by if the clock is not ahead of that epoch. */
     static final int EPOCH_MARGIN = 1_000_000;
 
     private static final long PRODUCER_IDS_PER_EPOCH = 1_000_000;

@@ -47,10 +47,10 @@ public final class PluginConfigurations {
     private final BooleanSupplier isSigned;
     private final Supplier<@Nullable AbstractConfig> nodeFile;
 
-    /** The values of {@link #given} with their references resolved, so that texts can hide them and a new secret is noticed. */
+    /** The values of {@link #given} with their references resolved, so that texts can hide the secrets, and a new secret is noticed. */
     private final Map<Bundle, List<Map<String, String>>> resolved = new WeakHashMap<>();
 
-    /** The stamp of a bundle's files when its secrets were last compared. */
+    /** The stamp of a bundle's files when the bundle's secrets were last compared. */
     private final Map<Bundle, String> compared = new WeakHashMap<>();
 
     private final Set<Bundle> withOldSecrets = Collections.newSetFromMap(new WeakHashMap<>());

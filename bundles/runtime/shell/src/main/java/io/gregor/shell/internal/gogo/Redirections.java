@@ -112,7 +112,7 @@ public final class Redirections implements Function, AutoCloseable {
         Object result = ((Function) arguments.getFirst()).execute(session, null);
         Statement statement = outputs.getFirst().redirection().statement();
         int status = statuses.getOrDefault(statement, 0);
-        // Within a closure, grep returns whether it has matched. That is its status, and no part of its output.
+        // Within a closure, grep returns whether a line has matched. That result is a status, and no output.
         if (result instanceof Boolean hasMatched
                 && statement.tokens().getFirst().toString().matches("(gogo:)?grep")) {
             status = hasMatched ? 0 : 1;

@@ -27,7 +27,7 @@ record Fetches(
         return ask(FetchRequest.CONSUMER_REPLICA_ID, partition, offset, maxBytes, isolation);
     }
 
-    /** Returns the batches from an offset on as the log has them. The debugging id passes no record filter. */
+    /** Returns the batches from an offset on as they are stored. The debugging id passes no record filter. */
     MemoryRecords stored(int partition, long offset, int maxBytes) {
         return records(
                 ask(FetchRequest.DEBUGGING_CONSUMER_ID, partition, offset, maxBytes, IsolationLevel.READ_UNCOMMITTED));
